@@ -299,7 +299,13 @@ class ScenariosTest {
         lab.fleet.advance(Duration.ofMinutes(1));
         lab.fleet.failAt(p -> p.phase().equals("join/control-plane-join"), Failure.of(Failure.Kind.CRASH_BEFORE));
         assertInstanceOf(Outcome.Failed.class, lab.apply());
-        assertEquals(flushed, host.file("/etc/kubernetes/kubelet.conf").isFile());
+        assertEquals(
+                flushed,
+                Stream.of(
+                                "/etc/kubernetes/kubelet.conf",
+                                "/var/lib/kubelet/config.yaml",
+                                "/var/lib/kubelet/kubeadm-flags.env")
+                        .noneMatch(path -> io.kha.internal.simulation.host.Files.isTorn(host.text(path))));
         if (!host.reachable()) {
             lab.fleet.boot(host);
         }

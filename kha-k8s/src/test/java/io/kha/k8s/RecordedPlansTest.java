@@ -36,6 +36,8 @@ class RecordedPlansTest extends WithRecordedPlans {
         fleet.advance(Duration.ofDays(400));
         hosts.forEach(fleet::boot);
         apply("off for 400 days", kha.plan(cluster));
+        fleet.host("w1").write("/var/lib/kubelet/cpu_manager_state", "");
+        apply("a power cut has emptied a file of the kubelet", kha.plan(cluster));
     }
 
     private void rotation() {

@@ -106,6 +106,7 @@ import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.MasterRoles;
+import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.node.NodeRegistered;
 import io.kha.internal.recipe.node.NodesListed;
 import io.kha.internal.recipe.node.NodesMarked;
@@ -249,6 +250,7 @@ public final class StandardRecipe {
 
     /** What forbids the work is found while the cluster is as it was. */
     private Checked checks(Done adopted) {
+        steps.on(NODES, new NodeFilesWhole()); // the checks would judge the cluster by what a power cut has left
         steps.on(Where.whileLeaving(MASTERS), new ClusterStays());
         steps.on(MEMBERS, new RestoreFinished());
         steps.on(theApi, Drains.allowed(Drains.ALL));

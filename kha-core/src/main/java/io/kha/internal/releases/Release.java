@@ -74,6 +74,11 @@ public record Release(Version version) {
         return since(8) ? "1s" : 1_000_000_000L;
     }
 
+    /** Whether kubeadm keeps the runtime's socket in a file beside the kubelet's configuration. */
+    public boolean writesInstanceConfig() {
+        return since(34);
+    }
+
     /** Whether further flags of programs are lists in kubeadm's documents, not maps. */
     public boolean listsFlags() {
         return since(31);

@@ -196,14 +196,17 @@ final class OpScript {
     private void install(Op.Install i) {
         var file = i.usesRpm() ? "rpm" : "apt";
         if (included.add(file)) {
-            script.include(file);
+            script.include("install").include(file);
         }
+        var names =
+                String.join(" ", i.versions().keySet().stream().map(Names::pack).toList());
+        var noted = List.of("installing", names, i.usesRpm() ? "nevras" : "debs");
         if (i.usesRpm()) {
-            call(i, null, words("rpms", i.source(), packages(i.versions(), "-")));
+            call(i, null, Lists.concat(noted, words("rpms", i.source(), packages(i.versions(), "-"))));
         } else {
             var all = new ArrayList<>(List.of(i.source().isEmpty() ? "-" : i.source()));
             all.addAll(packages(i.versions(), "="));
-            call(i, null, words("packages", i.hold() ? "hold" : "unhold", all));
+            call(i, null, Lists.concat(noted, words("packages", i.hold() ? "hold" : "unhold", all)));
         }
     }
 

@@ -33,6 +33,9 @@ final class SoftwareAnswers {
                 packages.put(f[0], new PackageState(f[2], f[1].charAt(0) == 'h'));
             }
         }
+        // Their installation was cut off, so their files may be empty.
+        transcript.lines("installing").forEach(names -> List.of(names.split(" ", -1))
+                .forEach(packages::remove));
         List<String> lines = transcript.lines("containers");
         if (!lines.isEmpty()) { // a mapper costs more than all else here
             var json = new ObjectMapper();

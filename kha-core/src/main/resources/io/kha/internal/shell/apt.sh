@@ -3,7 +3,7 @@
 # hold or unhold, the file of a source to fetch the lists of or -, then packages as name or name=version. A source of kha's that led to
 # nothing goes again: one that apt refuses would keep the host's own apt from working.
 packages() {
-    install "$@" || {
+    install "$@" || retried "$?" "$@" || {
         set -- "$?" "$2"
         case $2 in
         */kha-*)
@@ -14,6 +14,17 @@ packages() {
     }
 }
 
+# The exit status of install, then its arguments. These errors come from a power cut of which there is no note, as in the host's own updates.
+retried() {
+    [ -z "$cut" ] && grep -qsE 'cache file is corrupted|MergeList|not a Debian format|Clearsigned|be reinstalled|--fix-broken' "$W/apt" || return "$1"
+    shift
+    cut=yes
+    install "$@"
+}
+
+# What is installed, wholly or in part, as apt takes it.
+debs() { dpkg-query -W -f '${db:Status-Abbrev} ${binary:Package}=${Version}\n' 2>/dev/null | sed -n 's/^.[^nc]. *//p'; }
+
 install() {
     hold=$1 source=$2
     shift 2
@@ -23,16 +34,20 @@ install() {
     }
     DEBIAN_FRONTEND=noninteractive SYSTEMD_OFFLINE=1
     export DEBIAN_FRONTEND SYSTEMD_OFFLINE
+    if [ -n "$cut" ]; then # apt does not check a list or a package again that it has fetched
+        aptget clean && rm -f -- /var/lib/apt/lists/*_* || return
+        aptget update # a source of others may fail
+    fi
     [ "$source" = - ] ||
         aptget update -o Dir::Etc::sourcelist="$source" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 || return
     # Services stay down while packages are installed; the file disarms itself should this shell be killed.
     p=/usr/sbin/policy-rc.d
-    if [ ! -e "$p" ] || grep -q 'Written by kha' "$p"; then
+    if [ ! -s "$p" ] || grep -q 'Written by kha' "$p"; then
         # When it began tells this shell from a later process of its number: the 22nd field of stat, the 20th after the name.
         born=$(sed 's/.*) //' "/proc/$$/stat" | cut -d ' ' -f 20)
         printf '#!/bin/sh\n# Written by kha for one installation.\nis=$(sed "s/.*) //" /proc/%s/stat 2>/dev/null | cut -d " " -f 20)\n[ "$is" != %s ] || exit 101\nexit 0\n' \
             "$$" "$born" >"$p"
-        chmod 755 "$p"
+        chmod 755 "$p" && sync -d "$p"
     else
         p=
     fi
@@ -42,7 +57,7 @@ install() {
             break
         }
     done
-    fetched "$@"
+    { [ -z "$cut" ] || repaired; } && fetched "$@"
     r=$?
     [ -z "$p" ] || rm -f -- "$p"
     unset SYSTEMD_OFFLINE
@@ -53,6 +68,12 @@ install() {
         set -- "$@" "${f%%=*}"
     done
     x apt-mark -- "$hold" "$@"
+}
+
+# Installs again what a power cut may have damaged. A package that was only unpacked may lack others, and then apt does nothing else.
+repaired() {
+    [ -z "$again" ] || ! aptget install --reinstall $again || return 0
+    aptget install --fix-broken --no-remove && { [ -z "$again" ] || aptget install --reinstall $again; }
 }
 
 # packages. The lists may be old or missing. Where a source of others fails, as one that has moved, the rest is up to date all the same.

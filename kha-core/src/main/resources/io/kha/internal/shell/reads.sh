@@ -176,6 +176,7 @@ EOF
 
 # names. With rpm one package may be there under the name of another, as curl-minimal is for curl.
 installed() {
+    [ ! -e "$S/installing" ] || ask installing sed 1q "$S/installing"
     if ! command -v apt-get >/dev/null && command -v rpm >/dev/null; then
         ask packages within rpm -q --whatprovides --qf '[%{PROVIDENAME} ii %{=VERSION}-%{=RELEASE}\n]' -- "$@"
     else

@@ -11,14 +11,22 @@ rpms() {
     }
     SYSTEMD_OFFLINE=1
     export SYSTEMD_OFFLINE
-    r=1
-    # The file's own repositories first: hosts often have others that do not answer.
-    [ ! -f "$source" ] || rpmget --disablerepo='*' --enablerepo="$(sed -n 's/^\[\(.*\)\]$/\1/p' "$source" | paste -s -d , -)" install "$@"
-    [ "$r" = 0 ] || rpmget install "$@"
+    r=0
+    [ -z "$cut" ] || rpmget clean all # what it has fetched was not flushed either
+    [ "$r" != 0 ] || [ -z "$again" ] || rpmget reinstall $again
+    if [ "$r" = 0 ]; then
+        r=1
+        # The file's own repositories first: hosts often have others that do not answer.
+        [ ! -f "$source" ] || rpmget --disablerepo='*' --enablerepo="$(sed -n 's/^\[\(.*\)\]$/\1/p' "$source" | paste -s -d , -)" install "$@"
+        [ "$r" = 0 ] || rpmget install "$@"
+    fi
     unset SYSTEMD_OFFLINE
     [ ! -d /run/systemd/system ] || tool systemctl daemon-reload
     return "$r"
 }
+
+# What is installed, as dnf takes it. Keys are no packages.
+nevras() { rpm -qa 2>/dev/null | grep -v '^gpg-pubkey-'; }
 
 # Options, install and packages. Sets r. A repository that does not answer is left out, and what a repository excludes is installed all the
 # same. dnf and yum wait for others of their kind by themselves.

@@ -10,8 +10,18 @@ if [ -e "$d/input" ]; then
 else
     exec </dev/null
 fi
+# What kubeadm writes takes effect within seconds, and Linux keeps it in memory for thirty. A power cut must not take the manifest from a member
+# of etcd that has got its vote meanwhile: the API, which kubeadm needs to write it again, may wait for that member.
+: >"$d/since"
+while : >"$d/next" && sleep 0.3; do
+    find /etc/kubernetes/ /var/lib/kubelet/ -maxdepth 3 '(' -name tmp -o -name pods -o -name plugins ')' -prune -o \
+        '(' -type f -o -type d ')' -cnewer "$d/since" -exec sync -- {} +
+    mv -f -- "$d/next" "$d/since" && kill -0 "$$" || exit
+done </dev/null >/dev/null 2>&1 &
 (exec "$@") >"$d/output" 2>&1
 r=$?
+{ kill "$!" && wait "$!"; } 2>/dev/null
+rm -f -- "$d/since" "$d/next"
 # Programs do not flush what they write: a result that is known must not outlive it when power is lost. Each of these may be a file system
 # of its own. Not all there are: that of a server which is gone would be waited for.
 set -- "$d"

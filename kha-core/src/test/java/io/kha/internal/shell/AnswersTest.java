@@ -74,6 +74,16 @@ class AnswersTest {
     }
 
     @Test
+    void packages_whoseInstallationWasCutOff_areMissing() {
+        said("installing", "socat kubelet");
+        said("packages", "kubelet hi  1.36.2-1.1", "nginx ii  1.22.1-9");
+        said("packages-exit 0");
+        Read<?> cut = new Read.Package("kubelet");
+        Read<?> other = new Read.Package("nginx");
+        assertEquals(Map.of(cut, PackageState.ABSENT, other, new PackageState("1.22.1-9", false)), answers(cut, other));
+    }
+
+    @Test
     void packages_held_removed_and_unknown() {
         said("packages", "kubelet hi  1.36.2-1.1", "nginx ii  1.22.1-9", "gone rc  1.0", "known un  ");
         said("packages-exit 1", "dpkg-query: no packages found matching none");

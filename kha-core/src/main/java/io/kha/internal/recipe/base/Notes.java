@@ -75,7 +75,7 @@ public final class Notes {
     static final String UNFINISHED_PREFIX = "/var/lib/kha/unfinished-";
 
     /** The folder in which scripts keep copies of kubeadm's files while they change them. */
-    static final String BEFORE_KUBEADM = "/var/lib/kha/before-kubeadm";
+    public static final String BEFORE_KUBEADM = "/var/lib/kha/before-kubeadm";
 
     /** The name of the last update for which the script {@code reboot-if-needed} has rebooted the host. */
     static final String REBOOTED = "/var/lib/kha/rebooted";

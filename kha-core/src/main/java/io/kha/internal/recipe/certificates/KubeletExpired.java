@@ -6,6 +6,7 @@ import io.kha.internal.pki.CertificateText;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.KubeletCertificates;
@@ -23,6 +24,7 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +36,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
     private static final Unfinished UNFINISHED = new Unfinished("expired-kubelet");
     public static final List<Read.Certificates> CLIENT = List.of(
             new Read.Certificates(PKI + "kubelet-client-current.pem"), new Read.Certificates(Roles.KUBELET.path()));
+    private static final Read.File CURRENT = Read.file(CLIENT.get(0).path());
     private static final Read.Certificates SERVER = new Read.Certificates(PKI + "kubelet-server-current.pem");
     private static final Read.Certificates SELF_SIGNED = new Read.Certificates(PKI + "kubelet.crt");
 
@@ -53,13 +56,14 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         super(
                 StepId.KUBELET_EXPIRED,
                 "the kubelet's certificate has not expired",
-                Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read())));
+                Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read(), CURRENT)));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var reason =
-                UNFINISHED.or(seen, Expiry.passed(CLIENT.stream(), seen, fleet).map(Expiry::reason));
+        var reason = UNFINISHED.or(
+                seen,
+                Expiry.passed(CLIENT.stream(), seen, fleet).map(Expiry::reason).or(() -> damaged(seen)));
         if (reason.isEmpty() || !Roles.isNode(seen)) {
             return Decision.satisfied();
         }
@@ -82,6 +86,13 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         ops.add(script.restarting(seen.host(), fleet.cluster())
                 .attached(Duration.ofMinutes(3), ApiLists.disturbedAnd(CLIENT)));
         return Decision.change(reason.get(), UNFINISHED.around(ops));
+    }
+
+    /** The kubelet does not flush a certificate that it has rotated. */
+    private static Optional<String> damaged(Seen seen) {
+        return Settled.get(seen, CLIENT.get(0))
+                .filter(pem -> seen.get(CURRENT).exists() && Expiry.of(pem).isEmpty())
+                .map(pem -> "the kubelet's certificate is half written, as after a power cut");
     }
 
     /** A kubelet signs its serving certificate with a CA that it names HOST-ca@TIME. */

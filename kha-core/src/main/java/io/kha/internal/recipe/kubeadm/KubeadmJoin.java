@@ -131,6 +131,9 @@ public final class KubeadmJoin extends NamedStep {
         if (!run.succeeded(seen)) {
             ops.add(EndpointReached.await(fleet.cluster()));
             ops.add(NeededOps.written(DISCOVERY, "0600", discovery(fleet)));
+            if (run.wasLost(seen) && !seen.get(Roles.KUBELET).exists()) {
+                ops.add(nameIsFree(seen));
+            }
         }
         ops.addAll(run.ops(
                 seen,
@@ -139,6 +142,17 @@ public final class KubeadmJoin extends NamedStep {
                 List.of()));
         ops.addAll(run.succeeded(seen) ? NeededOps.removed(seen, DISCOVERY) : List.of(new Op.Remove(DISCOVERY)));
         return ops;
+    }
+
+    /** kubeadm refuses the name of a Ready node, and a node stays Ready for most of a minute after its kubelet has gone. */
+    private static Op nameIsFree(Seen seen) {
+        var node = seen.host().name();
+        var unless = "! kubectl --kubeconfig \"$1\" --request-timeout 5s get node \"$2\" --no-headers | grep -w Ready";
+        return new Op.Await(
+                "the node " + node + " of the interrupted join is no longer Ready",
+                List.of("sh", "-c", unless, "name-is-free", DISCOVERY, node),
+                Duration.ofMinutes(5),
+                Duration.ofSeconds(2));
     }
 
     /** The discovery file. Hosts that join in the same half hour share a certificate, which is valid for at least half an hour more. */

@@ -145,6 +145,11 @@ public record KubeadmRun(String verb, String mark) {
         return state(seen).status() != RunState.Status.ABSENT;
     }
 
+    /** Whether the run has ended without a result, as when the host lost power. */
+    boolean wasLost(Seen seen) {
+        return state(seen).status() == RunState.Status.LOST;
+    }
+
     /** Whether the run succeeded, with or without its marker file, and the host was not reset since. */
     boolean succeeded(Seen seen) {
         return state(seen).succeeded() && seen.get(Roles.KUBELET).exists();

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubectlUsers;
+import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -40,8 +41,9 @@ public final class RotationRecipe {
     /** Each step ends on all hosts before the next begins. */
     public static Recipe of(Rotation stage, Rotation.Key... named) {
         var keys = Set.copyOf(List.of(named));
-        var all = new ArrayList<>(
-                List.of(on(cluster -> Lists.with(cluster.hosts(), Fleet.API), new RotationAllowed(stage, keys))));
+        var all = new ArrayList<>(List.of(
+                on(Where::nodes, new NodeFilesWhole()),
+                on(cluster -> Lists.with(cluster.hosts(), Fleet.API), new RotationAllowed(stage, keys))));
         if (stage == Rotation.TRUST_BOTH) {
             all.addAll(SnapshotBefore.placements(new SnapshotOccasion.BeforeRotation()));
         }

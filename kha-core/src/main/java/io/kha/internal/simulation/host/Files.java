@@ -314,11 +314,31 @@ public final class Files {
         changes.mark();
         buffered = false;
         if (!flushed) {
-            Map.copyOf(before).forEach((path, node) -> put(path, node.orElse(null)));
+            var unflushed = Map.copyOf(before);
+            unflushed.forEach((path, node) -> put(path, torn(path, node.orElse(null), unflushed.size())));
         }
         before.clear();
         unitChanges++;
         nodes.keySet().removeIf(p -> VOLATILE.stream().anyMatch(p::startsWith));
+    }
+
+    /** What is left of a file that was not flushed. Those of kubeadm and the kubelet may have their names without their data. */
+    private @Nullable Node torn(String path, @Nullable Node old, int chance) {
+        var now = node(path);
+        if (now == null || now.kind() != Kind.FILE || !path.matches("/(etc/kubernetes|var/lib/kubelet)/.*")) {
+            return old;
+        }
+        return switch (Math.floorMod(path.hashCode() + chance, 4)) {
+            case 0 -> old;
+            case 1 -> now;
+            case 2 -> new Node(Kind.FILE, now.mode(), now.owner(), new byte[0]);
+            default -> new Node(Kind.FILE, now.mode(), now.owner(), new byte[now.bytes().length]);
+        };
+    }
+
+    /** Whether this is the text of a file that has lost its data. */
+    public static boolean isTorn(String text) {
+        return text.isEmpty() || text.charAt(0) == 0;
     }
 
     private void parents(String given) {

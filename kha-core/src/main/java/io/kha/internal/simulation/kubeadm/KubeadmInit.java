@@ -30,6 +30,7 @@ public final class KubeadmInit implements Program {
             preflight(host, init, cluster).orFail(config.ignored(init));
         }
         node.phase("certs");
+        new KubeadmFiles(host).requireReadable();
         certificates(node, host);
         node.phase("kubeconfig");
         node.kubelet(host);

@@ -46,6 +46,7 @@ public final class KubeadmJoin implements Program {
         }
         var cluster = Json.read(stored.at("/data/ClusterConfiguration").asText());
         var node = new KubeadmNode(host, "join", cluster);
+        new KubeadmFiles(host).requireReadable();
         if (master) {
             certificates(host, api, cluster);
             node.phase("control-plane-prepare");
@@ -119,17 +120,21 @@ public final class KubeadmJoin implements Program {
         }
     }
 
+    /** Whether the cluster has a Ready node with the host's name. */
+    public static boolean isTaken(SimulatedHost host, ApiServer api) {
+        var there = api.etcd().objects.get(new ApiPath("v1", "", "nodes", host.name(), "", Map.of()));
+        return there != null && Selectors.has(there, "Ready");
+    }
+
     private static void startKubelet(SimulatedHost host, KubeadmNode node, ApiServer api, ObjectNode join) {
-        var path = new ApiPath("v1", "", "nodes", host.name(), "", Map.of());
-        var there = api.etcd().objects.get(path);
-        if (there != null
-                && Selectors.has(there, "Ready")
-                && !host.file(Kubelet.KUBECONFIG).isFile()) {
+        if (isTaken(host, api) && !host.file(Kubelet.KUBECONFIG).isFile()) {
             throw new OpFailure(
                     1, "a Node with name \"" + host + "\" and status \"Ready\" already exists in the cluster");
         }
         node.phase("kubelet-start");
-        node.write(Trust.PKI + "ca.crt", "0644", api.host().text(Trust.PKI + "ca.crt"));
+        if (!host.file(Trust.PKI + "ca.crt").exists()) {
+            node.write(Trust.PKI + "ca.crt", "0644", api.host().text(Trust.PKI + "ca.crt"));
+        }
         node.kubeconfig(Kubelet.BOOTSTRAP, "tls-bootstrap-token-user");
         var stored = api.etcd().objects.get("configmaps", "kube-system", "kubelet-config");
         node.startKubelet(

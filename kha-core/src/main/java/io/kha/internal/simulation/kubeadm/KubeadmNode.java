@@ -86,7 +86,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
         write(Kubelet.CONFIG, "0644", configuration);
         var socket = registration.path("criSocket").asText();
         boolean instance = KubernetesPrograms.kubeadm(host) >= 36;
-        if (instance) {
+        if (KubernetesPrograms.kubeadm(host) >= 34) {
             write(Kubelet.INSTANCE, "0644", "containerRuntimeEndpoint: \"" + socket + "\"\n");
         }
         var own = instance ? Stream.<String>empty() : Stream.of("--container-runtime-endpoint=" + socket);

@@ -7,7 +7,6 @@ import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.Accounts;
 import io.kha.internal.simulation.host.FleetParts;
-import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.kubernetes.ApiServers;
@@ -28,6 +27,11 @@ public record KubeadmUpgrade(SimulatedHost host) {
         if (!has.equals(version)) {
             throw new OpFailure(1, "kubeadm is " + has + ", not " + version);
         }
+        new KubeadmFiles(host).guarded(() -> run(version, arguments));
+    }
+
+    private void run(String version, List<String> arguments) {
+        new KubeadmFiles(host).requireReadable();
         if (!host.file("/etc/kubernetes/admin.conf").exists()) {
             writeKubeletFile();
             return;
@@ -37,7 +41,6 @@ public record KubeadmUpgrade(SimulatedHost host) {
             edit(pod, "(image: \\S+:)v\\S+", "$1" + version);
         }
         new KubeadmPatches(host, Flags.value(arguments, "--patches")).apply();
-        HostParts.of(host).files.flush();
         if (EtcdUser.isIn(host.text(StaticPods.FOLDER + "/etcd.yaml"))) {
             Accounts.setStackedUser(host, "root"); // kubeadm writes the manifest anew
         }
@@ -54,7 +57,6 @@ public record KubeadmUpgrade(SimulatedHost host) {
         var stored = ApiServers.objects(host).get(KUBELETS);
         if (stored != null) {
             host.write(Kubelet.CONFIG, stored.at("/data/kubelet").asText());
-            HostParts.of(host).files.flush();
         }
     }
 
@@ -76,7 +78,6 @@ public record KubeadmUpgrade(SimulatedHost host) {
                 "0600",
                 "root:root",
                 host.text(path).replaceFirst(pattern, replacement).getBytes(StandardCharsets.UTF_8));
-        HostParts.of(host).files.flush(); // kha's script keeps a copy for a power cut
     }
 
     private void configure(Consumer<ObjectNode> change) {

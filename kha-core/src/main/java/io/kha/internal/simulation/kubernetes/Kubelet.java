@@ -6,6 +6,7 @@ import io.kha.internal.simulation.base.ClientCertificates;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.Containerd;
+import io.kha.internal.simulation.host.Files;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubeletOptions;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 /** The kubelet: up when it has its configuration, a certificate that has not expired, and a runtime that shares its cgroup driver. */
 public final class Kubelet implements Daemon {
     public static final String CONFIG = "/var/lib/kubelet/config.yaml";
-    /** Where kubeadm names the runtime from 1.36 on. */
+    /** Where kubeadm names the runtime from 1.34 on, and from 1.36 on only there. */
     public static final String INSTANCE = "/var/lib/kubelet/instance-config.yaml";
 
     /** The kubelet's client certificate, with its key. */
@@ -117,7 +118,10 @@ public final class Kubelet implements Daemon {
         boolean agrees = !driver.find()
                 || (takesDriver && runtime(host).filter(driver.group(1)::equals).isPresent());
         var folder = HostParts.of(host).kubeletOptions.dropIns();
+        boolean whole = Stream.of(CONFIG, INSTANCE, KUBECONFIG, CERTIFICATE, "/var/lib/kubelet/cpu_manager_state")
+                .noneMatch(path -> host.file(path).isFile() && Files.isTorn(host.text(path)));
         return !config.isEmpty()
+                        && whole
                         && (folder.isEmpty() || host.file(folder).exists())
                         && serves
                         && way
@@ -203,7 +207,9 @@ public final class Kubelet implements Daemon {
 
     private static boolean docker(SimulatedHost host) {
         var told = host.text(KubeletOptions.FILE) + host.text(INSTANCE);
-        return told.isEmpty() ? host.answers(Engine.DOCKER) : !told.contains("containerd.sock");
+        return told.isEmpty() || !told.contains(".sock") && KubernetesPrograms.kubeadm(host) >= 36
+                ? host.answers(Engine.DOCKER)
+                : !told.contains("containerd.sock");
     }
 
     /** The container runtime and its version, as the kubelet reports them. */

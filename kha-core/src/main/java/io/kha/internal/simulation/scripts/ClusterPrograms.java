@@ -15,6 +15,7 @@ import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.kubeadm.KubeadmCertificates;
 import io.kha.internal.simulation.kubeadm.KubeadmEtcd;
+import io.kha.internal.simulation.kubeadm.KubeadmFiles;
 import io.kha.internal.simulation.kubeadm.KubeadmInit;
 import io.kha.internal.simulation.kubeadm.KubeadmJoin;
 import io.kha.internal.simulation.kubeadm.KubeadmReset;
@@ -92,11 +93,18 @@ public final class ClusterPrograms {
                 new CommandAnswer(
                         HostParts.of(host).runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
             case RunningPods.NAME -> Program.ok(HostParts.of(host).pods.running(host));
+<<<<<<< HEAD
             case "host-routes" -> HostNetwork.routes(host, argv.get(4));
             case "by-proxy" ->
                 host.file(argv.get(4)).isFile()
                         ? FleetParts.of(fleet).runProgram(host, argv.subList(5, argv.size()), input)
                         : Program.failed(2, "by-proxy: 1: .: cannot open " + argv.get(4) + ": No such file\n");
+=======
+            case "name-is-free" ->
+                ApiServers.in(fleet).all().stream().anyMatch(api -> KubeadmJoin.isTaken(host, api))
+                        ? Program.failed(1, host + " Ready\n")
+                        : Program.ok("");
+>>>>>>> f9b0111c (Heal what a power cut leaves of kubeadm's files and of packages)
             case "etcd-pod" -> KubeadmEtcd.etcdctl(host, argv, input);
             case "etcd-log" -> Snapshots.log(host, argv.get(4));
             case "etcd-v2" -> EtcdReleases.v2(host, argv.get(4));
@@ -193,6 +201,9 @@ public final class ClusterPrograms {
         }
         if (argv.indexOf("diagnose") == 3) {
             return DiagnoseScript.run(host, argv.subList(4, argv.size()));
+        }
+        if (argv.indexOf("node-files") == 3) {
+            return Program.ok(new KubeadmFiles(host).survey());
         }
         if (argv.indexOf("stays-up") == 3) {
             return host.unit("kubelet.service").isActive() ? Program.ok("") : Program.failed(3, "activating\n");

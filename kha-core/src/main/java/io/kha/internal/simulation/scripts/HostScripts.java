@@ -15,6 +15,7 @@ import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Openssl;
 import io.kha.internal.simulation.kubeadm.KubeadmAddons;
 import io.kha.internal.simulation.kubeadm.KubeadmCertificates;
+import io.kha.internal.simulation.kubeadm.KubeadmFiles;
 import io.kha.internal.simulation.kubeadm.KubeadmUpgrade;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Controllers;
@@ -51,6 +52,7 @@ final class HostScripts implements Program {
             case "kubeadm-join" -> {
                 return FleetParts.of(host).runProgram(host, arguments, new byte[0]);
             }
+            case "put-back" -> new KubeadmFiles(host).putBack(arguments);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> new ChangeScripts(host).upgradeAddons(input);
             case "forget-cgroup-driver" -> new KubeadmUpgrade(host).forgetCgroupDriver();
