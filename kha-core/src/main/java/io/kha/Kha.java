@@ -9,6 +9,7 @@ import io.kha.internal.operations.ClusterJob;
 import io.kha.internal.operations.Credentials;
 import io.kha.internal.operations.DiagnosisRun;
 import io.kha.internal.operations.DrillTarget;
+import io.kha.internal.operations.HostCheckRun;
 import io.kha.internal.operations.HostNames;
 import io.kha.internal.operations.Inventories;
 import io.kha.internal.operations.KeptSnapshots;
@@ -330,6 +331,15 @@ public final class Kha implements AutoCloseable {
         var resolved = resources.resolved(cluster);
         var report = calls.run(() -> Verification.of(engine, resolved, inventories.read(resolved), checks, parts));
         return incomplete ? MissingApi.addTo(report) : report;
+    }
+
+    /**
+     * Tries the ports and protocols that the definition needs between its hosts, the MTU, and the disks of etcd. Works on bare hosts and
+     * on a running cluster. Installs nothing, takes no locks and no ports, and leaves nothing behind. A host where something cannot be
+     * tried is an error in the report.
+     */
+    public synchronized Report checkHosts(Cluster cluster) {
+        return calls.run(new HostCheckRun(engine, resources.resolved(cluster))::run);
     }
 
     /**

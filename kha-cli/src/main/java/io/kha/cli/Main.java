@@ -54,6 +54,7 @@ public final class Main {
                         new Init(),
                         new HostKeys(),
                         new BundleCommand(),
+                        new CheckCommand(),
                         new PlanCommand(),
                         new Apply(),
                         new Verify(),

@@ -101,6 +101,17 @@ class MainTest {
     }
 
     @Test
+    void checkTriesBareHosts() throws IOException {
+        kha(0, "init");
+        kha(0, "check").says("healthy: 4 checks, 0 findings");
+        fleet.crash(fleet.host("ip-10-0-0-22"));
+        assertEquals(
+                "ip-10-0-0-22",
+                kha(2, "check --json").json().at("/findings/0/host").asText());
+        assertEquals(List.of(), fleet.log());
+    }
+
+    @Test
     void aClustersLife() throws IOException {
         kha(0, "init");
         kha(2, "plan --out ./plan.json").says("changes on 5 hosts");

@@ -53,7 +53,7 @@ public final class Connections implements AutoCloseable {
     }
 
     /** How many hosts are worked on at once. */
-    int parallelism() {
+    public int parallelism() {
         return parallelism;
     }
 

@@ -1,4 +1,4 @@
-/** What is collected from hosts for a diagnosis. */
+/** What is collected from hosts for a diagnosis, and what the check of hosts tries there. */
 @NullMarked
 package io.kha.internal.recipe.diagnosis;
 

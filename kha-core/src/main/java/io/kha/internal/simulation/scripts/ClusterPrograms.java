@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
 import io.kha.internal.nodes.RunningPods;
+import io.kha.internal.recipe.diagnosis.Probe;
 import io.kha.internal.recipe.endpoint.VipTaken;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdDaemon;
@@ -73,10 +74,13 @@ public final class ClusterPrograms {
             }
         });
         fleet.programWhenInstalled("kha-drill", new DrillProgram());
-        fleet.program(
-                "bash",
-                (host, argv, input) ->
-                        argv.get(1).equals("-s") ? new HostScripts().run(host, argv, input) : bash(fleet, host, argv));
+        var probe = new ProbeScript();
+        fleet.program("bash", (host, argv, input) -> {
+            if (argv.indexOf(Probe.NAME) == 3) {
+                return probe.run(host, argv.subList(6, argv.size()));
+            }
+            return argv.get(1).equals("-s") ? new HostScripts().run(host, argv, input) : bash(fleet, host, argv);
+        });
         fleet.programWhenInstalled("kubectl", new KubectlProgram());
         fleet.program("sh", (host, argv, input) -> sh(fleet, host, argv, input));
         fleet.program("journalctl", SnapshotTimers::journal);

@@ -1,12 +1,17 @@
 package io.kha.internal.recipe.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Programs;
+import io.kha.internal.model.IpFamily;
+import io.kha.internal.model.NeededTraffic;
 import io.kha.testing.Daemon;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -49,6 +54,29 @@ class ClosedPortsTest {
             opened.write("/usr/sbin/firewalld", "0755", "root:root", new byte[0]);
             opened.start("firewalld.service");
             assertEquals(List.of(), warnings(kha, cluster));
+        }
+    }
+
+    @Test
+    void theCheckOfHostsTriesEachPortThatAPlanTries() {
+        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
+                .masters("10.0.0.1", "10.0.0.2")
+                .etcd(Etcd.external("10.0.0.2", "10.0.0.3", "10.0.0.4")
+                        .clientPort(3379)
+                        .peerPort(3380))
+                .kubeadm(k -> k.bindPort(7443))
+                .endpoint(Endpoint.vip("10.0.0.80"))
+                .network(Cni.bridge("10.244.0.0/16")));
+        var traffic = new NeededTraffic(cluster);
+        for (var host : cluster.hosts()) {
+            var argv = ClosedPorts.read(host, cluster).orElseThrow().argv();
+            for (int i = 4; i < argv.size(); i += 2) {
+                var other = cluster.host(Host.of(argv.get(i)).name());
+                var needs = traffic.between(host, other, IpFamily.of(cluster).get(0));
+                assertTrue(
+                        needs.stream().map(Object::toString).toList().contains("TCP port " + argv.get(i + 1)),
+                        argv.get(i + 1));
+            }
         }
     }
 

@@ -1,0 +1,218 @@
+package io.kha.internal.operations;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.Report;
+import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.Remedies;
+import io.kha.internal.model.NeededTraffic;
+import io.kha.internal.model.ReadName;
+import io.kha.internal.recipe.diagnosis.DiskTimes;
+import io.kha.internal.recipe.diagnosis.Link;
+import io.kha.internal.recipe.diagnosis.LinkFaults;
+import io.kha.internal.recipe.diagnosis.Probe;
+import io.kha.internal.recipe.host.Firewall;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Inventory;
+import io.kha.step.Scope;
+import io.kha.step.UnknownRead;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Checks hosts in four executions on each: it looks at the host and its disk, starts a listener, sends, and asks the listener. */
+public final class HostCheckRun {
+    private static final String ANSWERS = "host/answers";
+    private static final String AGAIN = ", then check again";
+
+    private final Engine engine;
+    private final Cluster cluster;
+    private final List<Finding> findings = new ArrayList<>();
+    private final Map<String, Integer> mtus = new HashMap<>();
+
+    /** The hosts that have a finding for a command that failed. One is enough. */
+    private final Set<Host> untried = new HashSet<>();
+
+    public HostCheckRun(Engine engine, Cluster cluster) {
+        this.engine = engine;
+        this.cluster = cluster;
+    }
+
+    public Report run() throws InterruptedException {
+        var traffic = new NeededTraffic(cluster);
+        var outgoing = by(Link::from, Link.among(cluster.hosts(), cluster, traffic));
+        Function<Host, List<Link>> own = host -> firstOfEachFamily(outgoing.getOrDefault(host, List.of()));
+        var folder = DiskTimes.folder(cluster);
+        var members = cluster.etcdMembers();
+        var fleet = engine.read(
+                cluster,
+                cluster.hosts(),
+                host -> Lists.concat(
+                        firewallReads(host),
+                        own.apply(host).stream().map(Probe::mtu).toList(),
+                        members.contains(host) ? List.of(Probe.disk(folder)) : List.<Read<?>>of()));
+        for (var host : cluster.hosts()) {
+            try {
+                firewallReads(host).forEach(fleet.seen(host)::get);
+            } catch (UnknownRead e) {
+                unknown(e);
+                continue;
+            }
+            if (members.contains(host)) {
+                lines(fleet, host, Probe.disk(folder), DiskTimes.ID)
+                        .flatMap(times -> DiskTimes.judge(host, folder, times))
+                        .ifPresent(findings::add);
+            }
+            own.apply(host).forEach(link -> lines(fleet, host, Probe.mtu(link), LinkFaults.PORTS)
+                    .ifPresent(mtu -> mtus.put(link.source(), Math.min(65_535, Integer.parseInt(mtu.get(0))))));
+        }
+        var hosts =
+                cluster.hosts().stream().filter(host -> !untried.contains(host)).toList();
+        tryLinks(Link.among(hosts, cluster, traffic), fleet);
+        if (!traffic.isNetworkKnown()) {
+            findings.add(new Finding(
+                    Severity.WARNING,
+                    LinkFaults.PORTS,
+                    "",
+                    "the ports of the pods' network were not tried, because kha does not know them",
+                    "open those that its documentation names"));
+        }
+        var checks = List.of(ANSWERS, LinkFaults.PORTS, LinkFaults.MTU);
+        return new Report(members.isEmpty() ? checks : Lists.with(checks, DiskTimes.ID), findings);
+    }
+
+    private void tryLinks(List<Link> all, Fleet fleet) throws InterruptedException {
+        var probe = new Probe(engine.source().random().nextInt());
+        var incoming = by(Link::to, all);
+        var closed = cluster.hosts().stream()
+                .filter(incoming::containsKey)
+                .filter(host -> willOpen(fleet, host, incoming.getOrDefault(host, List.of())))
+                .toList();
+        // Listeners have to last through three executions on all hosts, of which only some run at once.
+        var life = Duration.ofSeconds(
+                60 + 15L * incoming.size() / engine.connections().parallelism());
+        var listening = ask(incoming, (host, links) -> probe.listen(links, life, closed.contains(host)));
+        incoming.keySet().retainAll(listening.keySet());
+        var links = all.stream()
+                .filter(link -> !untried.contains(link.from()) && !untried.contains(link.to()))
+                .toList();
+        var sent = ask(by(Link::from, links), (host, its) -> probe.send(its, mtus));
+        var arrived = ask(incoming, (host, its) -> probe.collect());
+        var faults = new LinkFaults();
+        for (var link : links) {
+            var sender = sent.get(link.from());
+            var listener = arrived.get(link.to());
+            if (sender != null && listener != null) {
+                faults.judge(link, sender, listener, closed.contains(link.to()) || closed.contains(link.from()), mtus);
+            }
+        }
+        findings.addAll(faults.findings());
+        if (!closed.isEmpty()) {
+            findings.add(new Finding(
+                    Severity.WARNING,
+                    LinkFaults.PORTS,
+                    closed.size() == 1 ? closed.get(0).name() : "",
+                    "packets were followed only up to the firewall of " + LinkFaults.names(closed)
+                            + ", which kha has yet to open",
+                    "apply the definition" + AGAIN));
+        }
+    }
+
+    private List<Read<?>> firewallReads(Host host) {
+        return new Firewall().reads(new Scope(host, cluster, Inventory.EMPTY));
+    }
+
+    /** Whether a host has a firewall that the next apply switches off, or opens for some of these links. */
+    private boolean willOpen(Fleet fleet, Host host, List<Link> links) {
+        var seen = fleet.seen(host);
+        return firewallReads(host).stream()
+                        .anyMatch(read ->
+                                read instanceof Read.Unit unit && seen.get(unit).isActive())
+                && (cluster.system().isFirewallOff()
+                        || links.stream().anyMatch(link -> !Firewall.trusts(seen, link.source())));
+    }
+
+    /** Runs a command on each host. Of those where it worked, returns the last word of each line by the words before it. */
+    private Map<Host, Map<String, String>> ask(
+            Map<Host, List<Link>> links, BiFunction<Host, List<Link>, Read.Command> command)
+            throws InterruptedException {
+        var commands = new LinkedHashMap<Host, Read.Command>();
+        links.forEach((host, its) -> commands.put(host, command.apply(host, its)));
+        var fleet = engine.read(
+                cluster, List.copyOf(commands.keySet()), host -> List.of(Objects.requireNonNull(commands.get(host))));
+        var answers = new HashMap<Host, Map<String, String>>();
+        commands.forEach((host, read) -> lines(fleet, host, read, LinkFaults.PORTS)
+                .ifPresent(lines -> answers.put(
+                        host,
+                        lines.stream()
+                                .collect(Collectors.toMap(
+                                        line -> line.replaceFirst(" \\S*$", ""),
+                                        line -> line.replaceFirst(".* ", ""),
+                                        (a, b) -> a)))));
+        return answers;
+    }
+
+    /** The lines of a whole answer. Without one, the host gets a finding. */
+    private Optional<List<String>> lines(Fleet fleet, Host host, Read.Command read, String check) {
+        try {
+            var answer = fleet.seen(host).get(read);
+            var lines = answer.out().lines().toList();
+            if (answer.ok() && !lines.isEmpty() && lines.get(lines.size() - 1).equals(Probe.END)) {
+                return Optional.of(lines.subList(0, lines.size() - 1));
+            }
+            var reason = answer.exit() == CommandAnswer.NO_TIME
+                    ? "it took more than " + read.timeout().toSeconds() + " s"
+                    : answer.err().lines().reduce((first, last) -> last).orElse("the answer is incomplete");
+            var disk = check.equals(DiskTimes.ID);
+            if (disk || untried.add(host)) {
+                var what = disk ? "etcd's disk" : "the ports and the MTU of this host";
+                findings.add(new Finding(
+                        Severity.ERROR,
+                        check,
+                        host.name(),
+                        what + " cannot be tried: " + reason,
+                        "fix that cause" + AGAIN));
+            }
+        } catch (UnknownRead e) {
+            unknown(e);
+        }
+        return Optional.empty();
+    }
+
+    private void unknown(UnknownRead e) {
+        if (untried.add(e.host())) {
+            var reason = e.words().isEmpty() ? ReadName.reason(e.why()) : e.words();
+            findings.add(new Finding(
+                    Severity.ERROR,
+                    ANSWERS,
+                    e.host().name(),
+                    "this host cannot be tried: " + reason,
+                    Remedies.of(e) + AGAIN));
+        }
+    }
+
+    private static List<Link> firstOfEachFamily(List<Link> links) {
+        return by(Link::source, links).values().stream()
+                .map(same -> same.get(0))
+                .toList();
+    }
+
+    private static <K> Map<K, List<Link>> by(Function<Link, K> key, List<Link> links) {
+        return links.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
+}
