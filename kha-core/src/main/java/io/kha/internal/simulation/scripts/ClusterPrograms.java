@@ -97,18 +97,15 @@ public final class ClusterPrograms {
                 new CommandAnswer(
                         HostParts.of(host).runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
             case RunningPods.NAME -> Program.ok(HostParts.of(host).pods.running(host));
-<<<<<<< HEAD
             case "host-routes" -> HostNetwork.routes(host, argv.get(4));
             case "by-proxy" ->
                 host.file(argv.get(4)).isFile()
                         ? FleetParts.of(fleet).runProgram(host, argv.subList(5, argv.size()), input)
                         : Program.failed(2, "by-proxy: 1: .: cannot open " + argv.get(4) + ": No such file\n");
-=======
             case "name-is-free" ->
                 ApiServers.in(fleet).all().stream().anyMatch(api -> KubeadmJoin.isTaken(host, api))
                         ? Program.failed(1, host + " Ready\n")
                         : Program.ok("");
->>>>>>> f9b0111c (Heal what a power cut leaves of kubeadm's files and of packages)
             case "etcd-pod" -> KubeadmEtcd.etcdctl(host, argv, input);
             case "etcd-log" -> Snapshots.log(host, argv.get(4));
             case "etcd-v2" -> EtcdReleases.v2(host, argv.get(4));
