@@ -51,7 +51,7 @@ class NetworkTrapsTest extends WithSnapshots {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"units", "binaries"})
+    @ValueSource(strings = {"units", "stacked", "apart", "binaries"})
     void aBuildWhoseDnsWouldNotStartIsRefused(String layout) {
         define(layout);
         start(SimulatedFleet.of(hosts));
