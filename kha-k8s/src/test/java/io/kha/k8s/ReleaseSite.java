@@ -10,9 +10,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /** A mirror on loopback with every release of the projects. Its programs are a few bytes that end with their version and architecture. */
@@ -35,6 +39,9 @@ final class ReleaseSite implements AutoCloseable {
     /** Lines of shell in the place of kubeadm; empty for none. */
     volatile String kubeadm = "";
 
+    /** Other content for some paths. */
+    final Map<String, byte[]> others = new ConcurrentHashMap<>();
+
     private final PlainServer server = new PlainServer(this::answer);
 
     ReleaseSite() throws IOException {}
@@ -53,6 +60,8 @@ final class ReleaseSite implements AutoCloseable {
                     "github.com/containernetworking/plugins/releases/download/v1.9.1/cni-plugins-linux-%s-v1.9.1.tgz",
                     "github.com/containerd/containerd/releases/download/v2.3.4/containerd-static-2.3.4-linux-%s.tar.gz",
                     "github.com/opencontainers/runc/releases/download/v1.4.3/runc.%s",
+                    "github.com/opencontainers/runc/releases/download/v1.5.2/runc.%s",
+                    "get.helm.sh/helm-v4.3.0-linux-%s.tar.gz",
                     "get.helm.sh/helm-v4.2.0-linux-%s.tar.gz")) {
                 var id = file.replace("%s", a);
                 with = with.digest(id, Digests.sha256(file(id)));
@@ -65,9 +74,7 @@ final class ReleaseSite implements AutoCloseable {
         var path = exchange.getRequestURI().getPath().substring("/files/".length());
         asked.add(path);
         logins.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
-        var body = path.endsWith(".sha256")
-                ? Digests.sha256(file(path.replace(".sha256", ""))).getBytes(ISO_8859_1)
-                : file(path);
+        var body = path.matches(".*(sha256|sum|SUMS)") && !others.containsKey(path) ? checksums(path) : file(path);
         exchange.sendResponseHeaders(path.matches(missing) ? refusal : 200, body.length);
         try (var out = exchange.getResponseBody()) {
             out.write(body);
@@ -75,6 +82,9 @@ final class ReleaseSite implements AutoCloseable {
     }
 
     byte[] file(String path) {
+        if (others.containsKey(path)) {
+            return others.get(path);
+        }
         var version = found("\\d+\\.\\d+\\.\\d+", path);
         var architecture = found("a(md|rm)64", path);
         var name = path.substring(path.lastIndexOf('/') + 1);
@@ -97,6 +107,19 @@ final class ReleaseSite implements AutoCloseable {
         return name.startsWith("helm") ? archive("linux-" + architecture + "/", program, "helm") : program;
     }
 
+    private byte[] checksums(String path) {
+        var version = found("\\d+\\.\\d+\\.\\d+", path);
+        var each = path.replace("SHA256SUMS", "etcd-v" + version + "-linux-%s.tar.gz")
+                .replace("runc.sha256sum", "runc.%s");
+        var text = each.equals(path)
+                ? Digests.sha256(file(path.substring(0, path.lastIndexOf('.'))))
+                : Stream.of("amd64", "arm64")
+                        .map(a -> each.replace("%s", a))
+                        .map(id -> Digests.sha256(file(id)) + "  " + id + "\n")
+                        .collect(Collectors.joining());
+        return text.getBytes(ISO_8859_1);
+    }
+
     private static String found(String pattern, String text) {
         return Pattern.compile(pattern)
                 .matcher(text)
@@ -106,7 +129,7 @@ final class ReleaseSite implements AutoCloseable {
                 .group();
     }
 
-    private static byte[] archive(String folder, byte[] content, String... names) {
+    static byte[] archive(String folder, byte[] content, String... names) {
         var bytes = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(bytes)) {
             for (var name : names) {

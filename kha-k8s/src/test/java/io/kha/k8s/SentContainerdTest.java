@@ -10,7 +10,9 @@ import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.HttpProxy;
 import io.kha.Plan;
+import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -134,6 +136,54 @@ class SentContainerdTest extends WithSnapshots {
                 hosts.get(DEBIAN).name() + ": containerd starts every pod with the image registry.k8s.io/pause:3.8",
                 problems);
         assertFalse(problems.toString().contains("names no pause image"), problems::toString);
+    }
+
+    static void asUbuntu2004(SimulatedFleet fleet, String name) {
+        fleet.host(name).write("/etc/os-release", "ID=ubuntu\nID_LIKE=debian\nVERSION_ID=\"20.04\"\n");
+        fleet.program(
+                "uname", (host, argv, input) -> Program.ok(argv.contains("-r") ? "5.4.0-216-generic\n" : "x86_64\n"));
+    }
+
+    private Cluster withRunc(String version) {
+        return cluster.with(c -> c.downloads(d -> d.version("runc", version)));
+    }
+
+    @Test
+    void nodesKeepTheRuncOfAnEarlierKha_untilTheDefinitionSetsOne() {
+        start(SimulatedFleet.of(hosts));
+        cluster = sixLines("1.34.3", 1);
+        Converged.to(kha, withRunc("1.4.3"));
+        assertFalse(kha.plan(withRunc("1.4.3")).problems().toString().contains("runc"));
+
+        var plan = kha.plan(cluster);
+        assertTrue(plan.isUpToDate());
+        says("runc 1.4.3 from an earlier kha stays, although kha now chooses 1.5.2", plan.problems());
+        assertEquals(List.of(), kha.verify(cluster).findings());
+        cluster = sixLines("1.34.3", 2);
+        assertEquals(List.of(2), hostsOf(kha.plan(cluster), "runtime/programs"));
+        cluster = sixLines("1.34.3", 1);
+        assertEquals(List.of(0, 1), hostsOf(kha.plan(withRunc("1.5.2")), "upgrade/containerd"));
+
+        // There it starts no pod, so nothing has to be drained.
+        asUbuntu2004(fleet, hosts.get(0).name());
+        says(
+                "runc 1.4.3 starts no container on Ubuntu's kernel 5.4",
+                kha.plan(withRunc("1.4.3")).errors());
+        assertEquals(List.of(0), hostsOf(Converged.to(kha, cluster), "runtime/programs"));
+        says("v1.5.2", host(0).text("/usr/local/sbin/runc"));
+    }
+
+    @Test
+    void aRuncThatFailsOnTheKernelIsNotSent() {
+        start(SimulatedFleet.of(hosts));
+        cluster = sixLines("1.34.3", 1);
+        asUbuntu2004(fleet, hosts.get(1).name());
+        assertEquals(List.of(), kha.plan(cluster).errors());
+        var errors = kha.plan(withRunc("1.5.0")).errors();
+        assertEquals(
+                List.of(hosts.get(1).name()),
+                errors.stream().map(Problem::where).toList());
+        says("set .downloads(d -> d.version(\"runc\", \"1.5.2\"))", errors);
     }
 
     @Test

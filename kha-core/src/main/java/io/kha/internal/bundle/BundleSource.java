@@ -85,6 +85,7 @@ public final class BundleSource implements ReleaseSource {
         var problems = new ArrayList<String>();
         var files = index.architectures().stream()
                 .flatMap(each -> programs.artifacts().stream().map(artifact -> ReleaseFile.of(cluster, artifact, each)))
+                .map(chosen -> chosen.orEarlier(any -> entry(index, any).isPresent()))
                 .toList();
         var images = index.names(Entry.Kind.IMAGE);
         if (index.kubernetes().equals(cluster.kubernetes())) { // or all these would follow from the version

@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Adds downloaded programs to the files that a definition names, so that steps find them as they find those of a folder. A program that was
@@ -23,6 +24,9 @@ import java.util.TreeMap;
  */
 public final class DownloadedPrograms {
     private static final String NO_DIGEST = "0".repeat(64);
+
+    /** Those that containerd, the bridge and flannel call. */
+    private static final List<String> PLUGINS = List.of("loopback", "bridge", "host-local", "portmap");
 
     private final InventoryReader reader;
     private final Cluster cluster;
@@ -82,7 +86,7 @@ public final class DownloadedPrograms {
         var lacking = new TreeMap<String, Content.Local>();
         try {
             for (var artifact : artifacts) {
-                var file = ReleaseFile.of(cluster, artifact, architecture);
+                var file = ReleaseFile.of(cluster, artifact, architecture).orEarlier(files::contains);
                 if (files.contains(file)) {
                     var got = source.get(file);
                     add(file, got.path(), programs);
@@ -100,24 +104,24 @@ public final class DownloadedPrograms {
     }
 
     private void add(ReleaseFile file, Path path, Map<String, Content.Local> programs) throws IOException {
+        var lacking = new TreeSet<String>();
         if (file.artifact() == Artifact.CNI) {
             reader.plugins(programs, path);
-            if (!programs.containsKey("cni/loopback")) {
-                throw lacks(file, "loopback");
-            }
+            PLUGINS.stream()
+                    .filter(name -> !programs.containsKey("cni/" + name))
+                    .forEach(lacking::add);
         }
         for (var program : file.programs().entrySet()) {
             var found = file.artifact().isArchive() ? path.resolve(program.getValue()) : path;
             if (Files.isRegularFile(found)) {
                 programs.put(program.getKey(), reader.content(found));
             } else if (!program.getKey().equals("etcdutl")) { // which came with etcd 3.5
-                throw lacks(file, program.getValue());
+                lacking.add(program.getValue());
             }
         }
-    }
-
-    private static KhaException lacks(ReleaseFile file, String program) {
-        return new KhaException("the archive " + file.id() + " has no program " + program
-                + ": check that the mirror has the original file, or set another version of " + file.artifact());
+        if (!lacking.isEmpty()) {
+            throw new KhaException("the archive " + file.id() + " has no program " + String.join(", ", lacking)
+                    + ": check that the mirror has the original file, or set another version of " + file.artifact());
+        }
     }
 }

@@ -50,7 +50,8 @@ public final class NeededFiles {
             for (var host : needing(artifact, fleet)) {
                 machine(fleet, host)
                         .flatMap(NeededFiles::released)
-                        .ifPresent(its -> files.add(ReleaseFile.of(fleet.cluster(), artifact, its)));
+                        .ifPresent(its -> files.add(
+                                ReleaseFile.of(fleet.cluster(), artifact, its).in(fleet.inventory())));
             }
         }
         return files;

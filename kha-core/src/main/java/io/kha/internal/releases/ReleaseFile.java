@@ -3,9 +3,12 @@ package io.kha.internal.releases;
 import io.kha.Cluster;
 import io.kha.Downloads;
 import io.kha.internal.model.Charts;
+import io.kha.step.Inventory;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +19,27 @@ public record ReleaseFile(Artifact artifact, String version, Architecture archit
         var downloads = cluster.downloads().orElseThrow();
         var version = downloads.versions().getOrDefault(artifact.toString(), artifact.version(cluster.kubernetes()));
         return new ReleaseFile(artifact, version, architecture, downloads);
+    }
+
+    /** The files that earlier releases of kha took in its place; none if the definition sets the version. */
+    public List<ReleaseFile> earlier() {
+        return artifact.earlierVersions(version).stream()
+                .filter(any -> !downloads.versions().containsKey(artifact.toString()))
+                .map(older -> new ReleaseFile(artifact, older, architecture, downloads))
+                .toList();
+    }
+
+    /** This file, unless only an {@link #earlier} one is at hand, as in the bundle of an earlier kha. */
+    public ReleaseFile orEarlier(Predicate<ReleaseFile> atHand) {
+        return Stream.concat(Stream.of(this), earlier().stream())
+                .filter(atHand)
+                .findFirst()
+                .orElse(this);
+    }
+
+    /** The same for the files of an inventory. */
+    public ReleaseFile in(Inventory inventory) {
+        return orEarlier(file -> inventory.machines().containsKey(Artifacts.mark(file)));
     }
 
     /** The address at the project's site without {@code https://}, which names the file wherever it comes from. */

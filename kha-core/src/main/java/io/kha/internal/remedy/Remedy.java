@@ -121,6 +121,7 @@ public enum Remedy {
     CONTAINERD(".runtime(ContainerRuntime.containerd())", "runtime: containerd"),
     DOCKER(".runtime(ContainerRuntime.docker())", "runtime: docker"),
     DOWNLOADS(".downloads(d -> d)", "downloads: {}"),
+    DOWNLOAD_VERSION(".downloads(d -> d.version(\"%s\", \"%s\"))", "downloads: {versions: {%s: %s}}"),
     DUAL_STACK(".dualStack(..)", "dualStack"),
     ETCD_CONTAINER("Etcd.external(e -> e.container())", "etcd: {mode: container}"),
     ETCD_HOSTS(".etcd(Etcd.external(a, b, c))", "etcd: {members: [a, b, c]}"),

@@ -100,7 +100,7 @@ class ReleaseFileTest {
     void runc() {
         published(
                 Artifact.RUNC,
-                "https://github.com/opencontainers/runc/releases/download/v1.4.3/",
+                "https://github.com/opencontainers/runc/releases/download/v1.5.2/",
                 "runc.arm64",
                 "runc.sha256sum",
                 "runc");
@@ -112,7 +112,7 @@ class ReleaseFileTest {
         published(
                 Artifact.HELM,
                 "https://get.helm.sh/",
-                "helm-v4.2.0-linux-arm64.tar.gz",
+                "helm-v4.3.0-linux-arm64.tar.gz",
                 "*.sha256sum",
                 "linux-arm64/helm");
     }
@@ -131,6 +131,17 @@ class ReleaseFileTest {
         assertTrue(file(PLAIN, Artifact.HELM).digest().isPresent());
         PinnedDigests.ALL.forEach(
                 (id, digest) -> assertTrue(Artifact.isAddress(id) && digest.matches("[0-9a-f]{64}"), id));
+    }
+
+    @Test
+    void whatAnEarlierKhaChoseStaysPinned_andGivesWayToTheDefinition() {
+        for (var artifact : List.of(Artifact.RUNC, Artifact.HELM)) {
+            var earlier = file(PLAIN, artifact).earlier();
+            assertFalse(earlier.isEmpty());
+            earlier.forEach(file -> assertTrue(file.digest().isPresent(), file::id));
+            var set = PLAIN.with(c -> c.downloads(d -> d.version(artifact.toString(), "9.0.0")));
+            assertEquals(List.of(), file(set, artifact).earlier());
+        }
     }
 
     @Test

@@ -72,8 +72,8 @@ final class HostMachine {
         return cluster.downloads().flatMap(Downloads::bundle).flatMap(bundle -> Artifacts.ARCHITECTURES.stream()
                 .filter(each -> each.machine().equals(machine))
                 .filter(each -> Artifacts.of(cluster).stream()
-                        .noneMatch(
-                                artifact -> marks.containsKey(Artifacts.mark(ReleaseFile.of(cluster, artifact, each)))))
+                        .noneMatch(artifact -> marks.containsKey(Artifacts.mark(
+                                ReleaseFile.of(cluster, artifact, each).in(fleet.inventory())))))
                 .findFirst());
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Which hosts get containerd and runc from the projects' releases: those without containerd, those whose containerd is too old for the
- * kubelet, and those that have an older one from kha. The answers do not depend on the inventory, so they can decide what is downloaded.
+ * kubelet, and those that have an older one from kha (but see {@link EarlierRuntime}). The answers do not depend on the inventory, so they can decide what is downloaded.
  */
 public final class ContainerdNeed {
     static final String SERVICE = "containerd.service";
@@ -57,7 +57,8 @@ public final class ContainerdNeed {
                 Read.text(UNIT),
                 Read.file(ADMINISTRATORS_UNIT),
                 Read.text(ContainerdConfig.PATH),
-                RuntimeCheck.CONTAINERD));
+                RuntimeCheck.CONTAINERD,
+                RuncOnKernel.KERNEL));
         DOCKER.forEach(unit -> reads.add(new Read.Unit(unit)));
         for (var project : RuntimeProject.values()) {
             reads.add(project.question());
@@ -97,6 +98,7 @@ public final class ContainerdNeed {
     private static List<RuntimeProject> due(Seen seen, Cluster cluster) {
         var sent = SentPrograms.of(seen);
         return Stream.of(RuntimeProject.values())
+                .filter(project -> EarlierRuntime.kept(project, seen, cluster).isEmpty())
                 .filter(project -> {
                     int order = sent.version(project, seen)
                             .map(has -> has.compareTo(project.wanted(cluster)))

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.render.Templates;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * Sends containerd, runc and a unit to the hosts that {@link ContainerdNeed} names. {@link RuntimeReady} then configures and starts it. A
  * node with a working containerd gets them later, while it is drained.
  */
-public final class ContainerdPlaced extends NamedStep {
+public final class ContainerdPlaced extends NamedStep implements Reviewer {
     private static final String SERVICE = ContainerdNeed.SERVICE;
     private static final String DROP_IN = DigestDropIn.path(SERVICE);
     private static final String UNIT_TEXT = Templates.text("containerd.service");
@@ -64,10 +65,16 @@ public final class ContainerdPlaced extends NamedStep {
             return Decision.satisfied();
         }
         return ContainerdNeed.refusal(seen, cluster)
+                .or(() -> RuncOnKernel.refusal(seen, fleet))
                 .or(() -> reason(seen, cluster)
                         .filter(any -> !needsDrain(seen))
                         .map(reason -> Decision.change(reason, ops(seen, fleet))))
                 .orElseGet(Decision::satisfied);
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.UPGRADE, plan -> EarlierRuntime.warnings(plan.fleet()));
     }
 
     /** Without a runtime a node runs no pods that a drain could spare, and its apiserver may be the only one. */
@@ -78,7 +85,7 @@ public final class ContainerdPlaced extends NamedStep {
                 && !SentPrograms.of(seen)
                         .differing(RuntimeProject.CONTAINERD, seen)
                         .isEmpty();
-        return seen.get(Roles.KUBELET).exists() && unit.exists() && !broken;
+        return seen.get(Roles.KUBELET).exists() && unit.exists() && !broken && !RuncOnKernel.failsNow(seen);
     }
 
     /** Why a node has to be drained for {@link #ops}; empty if it does not. */
@@ -126,7 +133,7 @@ public final class ContainerdPlaced extends NamedStep {
                 var file = Objects.requireNonNull(
                         Machine.files(seen, fleet.inventory()).programs().get(RuntimeProject.file(path)), path);
                 programs.addAll(NeededOps.file(seen, path, "0755", file));
-                sent = sent.with(path, project.wanted(fleet.cluster()), file.sha256());
+                sent = sent.with(path, project.atHand(fleet), file.sha256());
             }
         }
         var ops = new ArrayList<>(packages(seen));

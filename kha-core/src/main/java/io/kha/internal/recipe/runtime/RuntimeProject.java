@@ -7,8 +7,10 @@ import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.ReleaseFile;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,6 +51,21 @@ public enum RuntimeProject {
     Version wanted(Cluster cluster) {
         return Version.parse(
                 ReleaseFile.of(cluster, artifact(), Architecture.AMD64).version());
+    }
+
+    /** The version that hosts are sent. It is older than the wanted one if an earlier kha wrote the bundle. */
+    Version atHand(Fleet fleet) {
+        return Artifacts.ARCHITECTURES.stream()
+                .map(each -> ReleaseFile.of(fleet.cluster(), artifact(), each).in(fleet.inventory()))
+                .map(file -> Version.parse(file.version()))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** Whether an earlier kha chose this version, and the definition leaves the choice to kha. */
+    boolean wasChosen(Version version, Cluster cluster) {
+        return ReleaseFile.of(cluster, artifact(), Architecture.AMD64).earlier().stream()
+                .anyMatch(file -> file.version().equals(version.toString()));
     }
 
     Read.Command question() {
