@@ -49,9 +49,7 @@ public final class Bundle {
     public static Bundle write(Cluster cluster, Path file, Consumer<? super Options> say) {
         Objects.requireNonNull(cluster, "cluster");
         Objects.requireNonNull(file, "file");
-        var o = new Options();
-        say.accept(o);
-        var wishes = new Wishes(o.architectures, o.images, o.leftOut, o.helm, o.cache, o.listener);
+        var wishes = wishes(say);
         try {
             return new Bundle(file, BundleRun.write(cluster, file, wishes));
         } catch (LinkageError e) {
@@ -60,6 +58,39 @@ public final class Bundle {
             Thread.currentThread().interrupt();
             throw new InterruptedRunException("interrupted; no bundle was written", e);
         }
+    }
+
+    /** Tries a definition's downloads for hosts with amd64. */
+    public static DownloadReport probe(Cluster cluster) {
+        return probe(cluster, options -> {});
+    }
+
+    /**
+     * Tries all that a definition downloads, without any host, and writes no bundle. Programs are downloaded even if the cache has them, and
+     * unpacked; their pinned digests are compared with the projects' checksum files. Of images, no layers are fetched; they need the program
+     * skopeo. What cannot be had is in the report, and is no exception.
+     *
+     * @throws KhaException for bad options, or a release before 1.24
+     * @throws InterruptedRunException if the thread is interrupted
+     */
+    public static DownloadReport probe(Cluster cluster, Consumer<? super Options> say) {
+        Objects.requireNonNull(cluster, "cluster");
+        var wishes = wishes(say);
+        try {
+            var probed = BundleRun.probe(cluster, wishes);
+            return new DownloadReport(probed.found(), probed.failures(), probed.warnings());
+        } catch (LinkageError e) {
+            throw Libraries.mismatch(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedRunException("interrupted while trying the downloads", e);
+        }
+    }
+
+    private static Wishes wishes(Consumer<? super Options> say) {
+        var o = new Options();
+        say.accept(o);
+        return new Wishes(o.architectures, o.images, o.leftOut, o.helm, o.cache, o.listener);
     }
 
     /**
@@ -133,7 +164,7 @@ public final class Bundle {
         return BundleText.of(file, index);
     }
 
-    /** What goes into a bundle beyond the definition. Values are checked when it is written. Not thread-safe. */
+    /** What goes into a bundle or a probe beyond the definition. Values are checked by the call. Not thread-safe. */
     public static final class Options {
         private List<String> architectures = List.of("amd64");
         private final List<String> images = new ArrayList<>();

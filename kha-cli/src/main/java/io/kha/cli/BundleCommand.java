@@ -15,11 +15,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "bundle",
-        description = "Writes one file with the programs, images and charts for a site without Internet. Needs skopeo.",
+        description =
+                "Writes one file with the programs, images and charts for a site without Internet, or only tries the downloads. Needs skopeo.",
         footer = {
             "%nExamples:",
             "  kha bundle prod.bundle --arch amd64,arm64 --image example/shop:2.1",
             "  kha bundle prod.bundle --check",
+            "  kha bundle --probe --arch amd64,arm64",
             "%nThe definition then names the file:  downloads: {bundle: prod.bundle}"
         })
 final class BundleCommand extends Subcommand {
@@ -58,14 +60,33 @@ final class BundleCommand extends Subcommand {
     @Option(names = "--check", description = "Write nothing: check the digests in a bundle, and show what it has.")
     private boolean check;
 
+    @Option(
+            names = "--probe",
+            description =
+                    "Write no bundle: try every address, digest, archive and image. Needs no host. Exits with 2 if one fails.")
+    private boolean probe;
+
     @Option(names = "--json", description = "Print the result as JSON, and all else to standard error.")
     private boolean json;
 
     @Override
     public Integer call() {
+        if (probe) {
+            return probed();
+        }
         var bundle = check ? checked() : written();
         terminal().out().println((json ? bundle.toJson() : terminal().shown(bundle)).stripTrailing());
         return Main.DONE;
+    }
+
+    private int probed() {
+        if (check || target != null) {
+            throw new KhaException("--probe uses no bundle: leave out the file and --check");
+        }
+        var cluster = definition();
+        var report = Interruption.interrupts(() -> Bundle.probe(cluster, this::options));
+        terminal().out().println((json ? report.toJson() : terminal().shown(report)).stripTrailing());
+        return report.passed() ? Main.DONE : Main.DIFFERS;
     }
 
     private Bundle checked() {

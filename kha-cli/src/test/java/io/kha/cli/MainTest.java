@@ -217,6 +217,12 @@ class MainTest {
             var written = kha(0, "bundle --arch amd64,arm64 --without-image * --cache ./cache --json")
                     .says("downloaded runc.arm64");
             assertEquals(4, written.json().path("files").size());
+            kha(2, "bundle --probe --without-image * --cache ./cache").says("Failures:", "is empty");
+            var probed = kha(2, "bundle --probe --without-image * --cache ./cache --json")
+                    .json();
+            assertFalse(probed.path("passed").asBoolean(true)
+                    || probed.path("failures").isEmpty());
+            kha(1, "bundle --probe --check").says("uses no bundle");
         } finally {
             site.stop(0);
         }

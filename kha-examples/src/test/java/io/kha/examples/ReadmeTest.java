@@ -201,7 +201,7 @@ class ReadmeTest {
                 }
             }
         }
-        assertEquals(List.of("1.35.8", "1.35.8", "1.36.4"), versions);
+        assertEquals(List.of("1.36.4", "1.36.4", "1.37.2"), versions);
     }
 
     @Test

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -334,7 +335,7 @@ class BundleTest {
                     .downloads(d -> d.digest("dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet", "0".repeat(64))));
             fails(
                     () -> kha.plan(more),
-                    "lacks helm 4.2.0 for amd64",
+                    "lacks helm 4.3.0 for amd64",
                     "not the pinned 000",
                     "lacks the image " + image("flannel:1"),
                     "lacks the chart");
@@ -352,6 +353,101 @@ class BundleTest {
             assertTrue(errors.contains("write it with arm64 in .architectures(..)"), errors);
             assertFalse(errors.contains("{arch}"), errors);
         }
+    }
+
+    @Test
+    void theBundleOfAnEarlierKhaStillBuilds() {
+        var cluster = cluster("1.33.90").with(c -> c.addons(Addons.of(chart("shop"))));
+        var then = cluster.with(c -> c.downloads(d -> d.version("runc", "1.4.3").version("helm", "4.2.0")));
+        Bundle.write(then, file(then), o -> o.helm(helm).withoutImage("*"));
+        var fleet = SimulatedFleet.of(cluster);
+        fleet.realDownloads();
+        try (var kha = kha(fleet)) {
+            fails(() -> kha.plan(cluster.with(c -> c.downloads(d -> d.version("runc", "1.5.2")))), "lacks runc 1.5.2");
+            Converged.to(kha, cluster);
+            assertTrue(fleet.host("w").text("/usr/local/sbin/runc").endsWith("1.4.3/amd64\n"));
+            assertTrue(fleet.host("w").text("/var/lib/kha/containerd").contains("runc 1.4.3 "));
+
+            SentContainerdTest.asUbuntu2004(fleet, "w");
+            var errors = kha.plan(cluster).errors().toString();
+            assertTrue(errors.contains("runc 1.4.3 starts no container") && errors.contains("a new bundle"), errors);
+        }
+    }
+
+    @Test
+    void aProbeAsksForAllEachTime_andShowsNoSecret() {
+        Needs.program("skopeo");
+        var url = URI.create(manifest("probe").source() + "?token=swordfish");
+        var cluster = cluster("1.33.90").with(c -> c.addons(
+                        Addons.of(chart("shop").secretValue("key", Secret.of("swordfish")), Manifests.of("probe", url)))
+                .downloads(d -> d.user("kha").password(Secret.of("swordfish"))));
+        Consumer<Bundle.Options> options = o -> o.architectures("amd64", "arm64")
+                .withoutImage(image("k8s/kube-*"))
+                .helm(helm)
+                .downloadCache(folder.resolve("cache"));
+        var report = Bundle.probe(cluster, options);
+        assertEquals(List.of(), report.failures());
+        assertEquals(List.of(), report.warnings());
+        assertTrue(
+                report.found()
+                        .containsAll(List.of(
+                                "kubelet 1.33.90 for arm64, by its checksum file alone",
+                                "etcd 3.5.33 for amd64, with the pinned digest",
+                                "manifest " + manifest("probe").source(),
+                                "chart " + chart("shop").repository() + "/shop 1.0.0",
+                                "image " + image("probe@" + registry.digest()),
+                                "image " + image("k8s/coredns:v1.12.7, ") + registry.digest())),
+                report::toString);
+        assertFalse((report + report.toJson()).contains("swordfish"));
+        assertFalse(Files.exists(file(cluster)) || Files.exists(folder.resolve("cache/images")));
+
+        site.missing = ".*/arm64/kubelet";
+        var again = Bundle.probe(cluster, options.andThen(o -> o.withoutImage("*")));
+        assertEquals(1, again.failures().size(), again::toString);
+        assertFalse(again.passed() || (again + again.toJson()).contains("swordfish"));
+    }
+
+    @Test
+    void aProbeNamesAllThatIsWrongWithPrograms() {
+        var cni = "github.com/containernetworking/plugins/releases/download/v1.9.1/cni-plugins-linux-amd64-v1.9.1.tgz";
+        var containerd =
+                "github.com/containerd/containerd/releases/download/v2.3.4/containerd-static-2.3.4-linux-amd64.tar.gz";
+        var kubelet = "dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet";
+        site.others.put(cni, ReleaseSite.archive("./", site.file(kubelet), "loopback", "bridge"));
+        site.others.put(containerd, ReleaseSite.archive("bin/", site.file(kubelet), "containerd"));
+        site.others.put(containerd + ".sha256sum", "1".repeat(64).getBytes(UTF_8));
+        site.others.put(kubelet, site.file(kubelet.replace("amd64", "arm64")));
+        site.missing = ".*/(kubectl|SHA256SUMS)";
+        var cluster = cluster("1.33.90");
+        var report = Bundle.probe(cluster, o -> o.withoutImage("*"));
+        Stream.of(
+                        "has no program host-local, portmap",
+                        "has no program bin/containerd-shim-runc-v2, bin/ctr",
+                        "kubelet has a program for aarch64, not for x86_64",
+                        "amd64/kubectl")
+                .forEach(words -> assertTrue(report.failures().toString().contains(words), report::toString));
+        assertEquals(4, report.failures().size(), report::toString);
+        assertEquals(
+                List.of("etcd 3.5.33 for amd64", "downloads.digests"),
+                report.warnings().stream().map(Problem::where).toList());
+
+        // kha has pinned the real kubelet of this release.
+        var pinned = Bundle.probe(cluster("1.34.3"), o -> o.withoutImage("*")).toString();
+        assertTrue(pinned.contains("amd64/kubelet, but kha has pinned 0e759f40"), pinned);
+        assertTrue(pinned.contains("but the pinned one is 0e759f40"), pinned);
+        fails(() -> Bundle.probe(cluster, o -> o.architectures("x86")), "nothing was tried", "not an architecture");
+    }
+
+    @Tag("slow")
+    @Test
+    void aProbeNamesAllImagesThatAreMissing() {
+        Needs.program("skopeo");
+        var cluster = cluster("1.33.90").with(c -> c.addons(Addons.of(chart("gone"))));
+        var report = Bundle.probe(
+                cluster, o -> o.helm(helm).withoutImage(image("k8s/*")).image(image("missing:1"), image("there:1")));
+        assertEquals(2, report.failures().size(), report::toString);
+        Stream.of("chart \"gone\" not found", "it has no such image", "image " + image("there:1, "))
+                .forEach(words -> assertTrue(report.toString().contains(words), report::toString));
     }
 
     @Test

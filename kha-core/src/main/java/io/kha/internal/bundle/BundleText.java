@@ -1,12 +1,15 @@
 package io.kha.internal.bundle;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.DownloadReport;
+import io.kha.Problem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A bundle for a person. */
+/** The texts of a bundle and of a probe. */
 public final class BundleText {
     private BundleText() {}
 
@@ -26,6 +29,32 @@ public final class BundleText {
                         byCondition(packages)));
         section(text, "Warnings", index.warnings().stream().map(String::valueOf).toList());
         return text.toString();
+    }
+
+    public static String of(DownloadReport report) {
+        var text = new StringBuilder();
+        section(text, "Found", report.found());
+        section(
+                text,
+                "Warnings",
+                report.warnings().stream().map(String::valueOf).toList());
+        section(
+                text,
+                "Failures",
+                report.failures().stream()
+                        .map(each -> "- " + each.replace("\n", "\n    "))
+                        .toList());
+        text.append(report.passed() ? "\nAll downloads work.\n" : "\nNot all downloads work.\n");
+        return text.toString().stripLeading();
+    }
+
+    /** Gives a JSON document its field {@code warnings}. */
+    public static void addWarnings(ObjectNode root, List<Problem> warnings) {
+        var told = root.putArray("warnings");
+        warnings.forEach(warning -> told.addObject()
+                .put("where", warning.where())
+                .put("what", warning.what())
+                .put("remedy", warning.remedy()));
     }
 
     /** Rounded up. */

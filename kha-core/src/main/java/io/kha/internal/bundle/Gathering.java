@@ -43,33 +43,39 @@ public final class Gathering {
     private final InventoryReader reader;
     private final Path folder;
     private final Network network;
-    private final ReleaseSites sites;
-    private final ImageCache registries;
-    private final DownloadedPrograms programs;
+    final ReleaseSites sites;
+    final ImageCache registries;
+    final DownloadedPrograms programs;
 
-    private final List<String> problems = new ArrayList<>();
+    final List<String> problems = new ArrayList<>();
     private final List<DownloadFailedException> passing = new ArrayList<>();
-    private final List<Problem> warnings = new ArrayList<>();
-    private final Set<Entry> entries = new LinkedHashSet<>();
+    final List<Problem> warnings = new ArrayList<>();
+    final Set<Entry> entries = new LinkedHashSet<>();
     private final Map<String, Path> files = new HashMap<>();
 
     /** By their full names, each with whether kubelets pull it even if they have it. A new containerd gets the first pause. */
     private final Map<String, Boolean> images = new LinkedHashMap<>();
 
-    private final List<Architecture> architectures;
+    final List<Architecture> architectures;
     private final Needs needs;
 
     /** What a bundle is written from: its list, and the files by their digests. */
     public record Gathered(Index index, Map<String, Path> files) {}
 
-    private interface Part {
+    interface Part {
         void get() throws IOException, InterruptedException;
     }
 
+    /** What is done with a program or an image. */
+    interface Use<T> {
+        void of(T thing) throws IOException, InterruptedException;
+    }
+
     /**
-     * Checks the options.
+     * Downloads nothing yet.
      *
      * @param cluster one that downloads
+     * @param wishes checked ones
      * @param folder a temporary one, which has to stay until the bundle is written
      */
     public Gathering(Cluster cluster, Wishes wishes, InventoryReader reader, Path folder, Watcher watcher) {
@@ -83,7 +89,6 @@ public final class Gathering {
         this.sites = new ReleaseSites(cache, downloads, watcher);
         this.registries = new ImageCache(cache, network, cluster.images().mirrors(), watcher);
         this.programs = new DownloadedPrograms(reader, cluster);
-        wishes.require();
         this.architectures = Artifacts.ARCHITECTURES.stream()
                 .filter(each -> wishes.architectures().contains(each.toString()))
                 .toList();
@@ -108,16 +113,12 @@ public final class Gathering {
         return network;
     }
 
-    /**
-     * Downloads.
-     *
-     * @throws KhaException with all that could not be had
-     */
-    public Gathered all() throws IOException, InterruptedException {
+    /** Finds all that the definition needs, and notes what fails. Charts are downloaded on the way, to find their images. */
+    void visit(Use<ReleaseFile> withProgram, Use<String> withImage) throws IOException, InterruptedException {
         for (var artifact : programs.artifacts()) {
             for (var architecture : architectures) {
                 var file = ReleaseFile.of(cluster, artifact, architecture);
-                attempt(() -> program(file));
+                attempt(() -> withProgram.of(file));
             }
         }
         for (var manifest :
@@ -131,9 +132,18 @@ public final class Gathering {
         attempt(this::charts);
         for (var image : images.keySet()) {
             if (needs.wants(image)) {
-                attempt(() -> pull(image));
+                attempt(() -> withImage.of(image));
             }
         }
+    }
+
+    /**
+     * Downloads.
+     *
+     * @throws KhaException with all that could not be had
+     */
+    public Gathered all() throws IOException, InterruptedException {
+        visit(this::program, this::pull);
         requireNoProblems();
         previousPause();
         warnOfPulls();
@@ -158,7 +168,7 @@ public final class Gathering {
         }
     }
 
-    private void attempt(Part part) throws IOException, InterruptedException {
+    void attempt(Part part) throws IOException, InterruptedException {
         try {
             part.get();
         } catch (KhaException e) {
@@ -217,7 +227,7 @@ public final class Gathering {
         var lacking = needs.lackingForKubeadm(known);
         if (!lacking.isEmpty()) {
             problems.add("only kubeadm knows the full names of the images " + String.join(", ", lacking)
-                    + ", and it does not run on this machine: write the bundle on Linux with the hosts' processor, or add the"
+                    + ", and it does not run on this machine: run kha on Linux with the hosts' processor, or add the"
                     + " images that `kubeadm config images list --kubernetes-version v" + cluster.kubernetes()
                     + "` prints there, with " + Remedy.BUNDLE_IMAGE.in(cluster));
         }

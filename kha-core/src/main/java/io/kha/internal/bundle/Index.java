@@ -72,11 +72,7 @@ public record Index(
                 .put("sha256", entry.sha256()));
         root.set("withoutImages", JSON.valueToTree(leftOut));
         root.set("packages", JSON.valueToTree(packages));
-        var told = root.putArray("warnings");
-        warnings.forEach(warning -> told.addObject()
-                .put("where", warning.where())
-                .put("what", warning.what())
-                .put("remedy", warning.remedy()));
+        BundleText.addWarnings(root, warnings);
         return root.toPrettyString().replace("\r\n", "\n") + "\n";
     }
 

@@ -21,8 +21,8 @@ public record Wishes(
         Optional<Path> cache,
         Consumer<? super Event> listener) {
 
-    /** Throws an exception with all bad values. */
-    void require() {
+    /** Throws an exception with all bad values, below a line that says what was not done. */
+    public void require(String head) {
         var problems = new ArrayList<String>();
         var known = Artifacts.ARCHITECTURES.stream().map(String::valueOf).toList();
         var remedy = ": give one or more of " + String.join(", ", known);
@@ -43,6 +43,6 @@ public record Wishes(
         helm.filter(path -> !Files.isRegularFile(path))
                 .ifPresent(path -> problems.add(
                         Shown.quoted(path.toString()) + " is not a file: give the path of the program helm"));
-        Problems.requireNone("no bundle was written", problems);
+        Problems.requireNone(head, problems);
     }
 }

@@ -152,7 +152,8 @@ public final class DownloadCache {
         }
     }
 
-    private String listed(Wanted wanted) throws InterruptedException {
+    /** Asks the checksum file of a file that is wanted by one. */
+    public String listed(Wanted wanted) throws InterruptedException {
         var address = wanted.checksums().orElseThrow();
         var text = new String(transfers.read(address, ChecksumFile.LARGEST), StandardCharsets.UTF_8);
         return ChecksumFile.digest(text, wanted.name(), Addresses.shown(address));

@@ -69,14 +69,38 @@ public final class ImageCache {
                     }
                 }
             }
-            return known.keySet().containsAll(architectures) ? known : fromAnyServer(name, architectures);
+            return known.keySet().containsAll(architectures)
+                    ? known
+                    : fromAnyServer(name, server -> from(server, name, architectures));
         } catch (IOException e) {
             throw store.unusable("the image " + name, e);
         }
     }
 
-    private Map<String, Pulled> fromAnyServer(Reference name, Collection<String> architectures)
-            throws IOException, InterruptedException {
+    /** Asks for an image's manifests and configurations as a pull would, but for no layer. Returns the digest that the name stands for. */
+    public String find(String image, Collection<String> architectures) throws InterruptedException {
+        var name = Reference.of(image);
+        try {
+            return fromAnyServer(name, server -> {
+                var top = top(server, name);
+                for (var each : images(name, top, architectures).entrySet()) {
+                    var platform = server.platform(name, each.getValue().get(0));
+                    if (!top.isIndex() && !platform.equals("linux/" + each.getKey())) {
+                        throw lacks(each.getKey(), platform);
+                    }
+                }
+                return top.digest();
+            });
+        } catch (IOException e) {
+            throw store.unusable("the image " + name, e);
+        }
+    }
+
+    private interface Request<T> {
+        T to(Skopeo server) throws IOException, InterruptedException;
+    }
+
+    private <T> T fromAnyServer(Reference name, Request<T> request) throws IOException, InterruptedException {
         var servers = new ArrayList<URI>();
         mirrors.getOrDefault(name.registry().toLowerCase(Locale.ROOT), List.of())
                 .forEach(mirror -> servers.add(Addresses.require(URI.create(mirror))));
@@ -88,7 +112,7 @@ public final class ImageCache {
             for (int i = 0; i < failures.length; i++) {
                 if (round == 1 || failures[i].isPassing()) {
                     try {
-                        return from(new Skopeo(program, servers.get(i), network, watcher), name, architectures);
+                        return request.to(new Skopeo(program, servers.get(i), network, watcher));
                     } catch (Failed e) {
                         failures[i] = e;
                         again |= e.isPassing();
@@ -104,13 +128,18 @@ public final class ImageCache {
         }
     }
 
-    private Map<String, Pulled> from(Skopeo server, Reference name, Collection<String> architectures)
-            throws IOException, InterruptedException {
+    private static Manifest top(Skopeo server, Reference name) throws IOException, InterruptedException {
         var top = server.manifest(name);
         if (name.digest().isPresent() && !name.digest().get().equals(top.digest())) {
             throw Failed.lasting(
                     "it sends a manifest with the digest " + top.digest() + ": have the image pushed again");
         }
+        return top;
+    }
+
+    /** The digests of the images for each architecture. */
+    private static Map<String, List<String>> images(Reference name, Manifest top, Collection<String> architectures)
+            throws Failed {
         var images = new TreeMap<String, List<String>>();
         for (var architecture : architectures) {
             var digests = top.isIndex() ? top.imagesFor(architecture) : List.of(top.digest());
@@ -119,8 +148,14 @@ public final class ImageCache {
             }
             images.put(architecture, name.digest().isPresent() ? digests : digests.subList(0, 1));
         }
+        return images;
+    }
+
+    private Map<String, Pulled> from(Skopeo server, Reference name, Collection<String> architectures)
+            throws IOException, InterruptedException {
+        var top = top(server, name);
         var all = new TreeMap<String, Pulled>();
-        for (var each : images.entrySet()) {
+        for (var each : images(name, top, architectures).entrySet()) {
             var pulled = pulled(name, name.digest().orElse(each.getValue().get(0)), each.getKey());
             var key = String.valueOf(pulled.file().getFileName());
             try (var lock = store.lock(key, name.toString())) {

@@ -34,12 +34,21 @@ final class Skopeo {
 
     /** Returns the index or the manifest that a name stands for, byte for byte. */
     Manifest manifest(Reference image) throws IOException, InterruptedException {
+        return new Manifest(inspect(image.repository() + image.version(), "--raw"));
+    }
+
+    /** Returns the platform that an image's configuration names. No layer is fetched. */
+    String platform(Reference image, String digest) throws IOException, InterruptedException {
+        return Manifest.platform(Manifest.JSON.readTree(inspect(image.repository() + "@" + digest, "--config")));
+    }
+
+    private byte[] inspect(String path, String option) throws IOException, InterruptedException {
         try (var work = TemporaryFolder.make()) {
-            var words = new ArrayList<>(List.of("inspect", "--raw"));
+            var words = new ArrayList<>(List.of("inspect", option));
             words.addAll(access("--", work.folder()));
-            words.add(source(image.repository() + image.version()));
+            words.add(source(path));
             run(words, work.folder(), work.folder(), bytes -> {});
-            return new Manifest(Files.readAllBytes(work.folder().resolve("out")));
+            return Files.readAllBytes(work.folder().resolve("out"));
         }
     }
 

@@ -53,6 +53,11 @@ public final class ReleaseSites implements ReleaseSource {
         return cache.fetch(wanted(file));
     }
 
+    /** Asks the project's checksum file for a file's digest, also if that is pinned. */
+    public String listed(ReleaseFile file) throws InterruptedException {
+        return cache.listed(Wanted.listed(file.address(), file.checksums()));
+    }
+
     /** Whoever fills a mirror needs the whole list. At a project's site, the first missing file tells of a wrong version. */
     @Override
     public void expect(Collection<ReleaseFile> files) throws InterruptedException {

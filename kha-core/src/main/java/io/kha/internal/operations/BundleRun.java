@@ -6,6 +6,7 @@ import io.kha.KhaException;
 import io.kha.internal.bundle.BundleFile;
 import io.kha.internal.bundle.Gathering;
 import io.kha.internal.bundle.Index;
+import io.kha.internal.bundle.Probing;
 import io.kha.internal.bundle.Wishes;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.inventory.InventoryReader;
@@ -18,9 +19,31 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Writes a bundle. */
+/** Writes a bundle, or tries what would go into it. */
 public final class BundleRun {
     private BundleRun() {}
+
+    /** Returns what can be had, and what cannot. */
+    public static Probing.Probed probe(Cluster cluster, Wishes wishes) throws InterruptedException {
+        if (!Artifacts.existFor(cluster.kubernetes())) {
+            throw new KhaException("kha tries downloads only for Kubernetes 1.24 and later: for " + cluster.kubernetes()
+                    + ", a plan checks the programs that the definition names");
+        }
+        wishes.require("nothing was tried");
+        var watcher = new DownloadEvents(wishes.listener(), Cancellation.create(), cluster.wording());
+        try (var reader = new InventoryReader();
+                var folder = TemporaryFolder.make()) {
+            return new Probing(cluster, wishes, reader, folder.folder(), watcher).all();
+        } catch (IOException | UncheckedIOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw new KhaException(
+                    "cannot try the downloads (" + e
+                            + "): make sure that the temporary folder has room and can be written",
+                    e);
+        }
+    }
 
     /** Returns what the new file has. */
     public static Index write(Cluster given, Path file, Wishes wishes) throws InterruptedException {
@@ -28,6 +51,7 @@ public final class BundleRun {
             throw new KhaException("kha writes bundles only for Kubernetes 1.24 and later: for " + given.kubernetes()
                     + ", give the definition a folder of programs and archives of images");
         }
+        wishes.require("no bundle was written");
         var cluster = given.with(c -> c.downloads(same -> same)); // as the bundle's setting will
         var watcher = new DownloadEvents(wishes.listener(), Cancellation.create(), cluster.wording());
         try (var reader = new InventoryReader();

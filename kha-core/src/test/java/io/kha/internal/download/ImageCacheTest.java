@@ -4,10 +4,13 @@ import static io.kha.internal.download.Downloading.QUICK;
 import static io.kha.internal.download.Downloading.kept;
 import static io.kha.internal.download.Downloading.refused;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.HttpProxy;
+import io.kha.KhaException;
 import io.kha.Programs;
 import io.kha.RegistryLogin;
 import io.kha.Secret;
@@ -99,6 +102,28 @@ class ImageCacheTest {
         var moved = registry.image("team/app", "1", false, "amd64");
         assertEquals(moved, cache(network).pull(name, AMD64).get("amd64").digest());
         assertEquals(List.of(), kept(folder.resolve("partial")));
+    }
+
+    @Test
+    void anImageIsFoundWithoutItsLayers() throws Exception {
+        var index = registry.index("found", "1", true, "amd64", "arm64");
+        var single = registry.image("found", "2", false, "arm64");
+        for (var image :
+                List.of(single, index.images().get("amd64"), index.images().get("arm64"))) {
+            var layer = new Manifest(Files.readAllBytes(registry.data(image)))
+                    .layers()
+                    .get(0);
+            Files.delete(registry.data(layer));
+        }
+        var name = registry.name() + "/found:";
+        assertEquals(index.digest(), cache(network).find(name + "1", BOTH));
+        assertEquals(single, cache(network).find(name + "2", List.of("arm64")));
+        for (var tag : List.of("2", "1-arm64")) {
+            var e = assertThrows(KhaException.class, () -> cache(network).find(name + tag, BOTH));
+            assertTrue(e.getMessage().contains("only for linux/arm64, not for linux/amd64"), e::getMessage);
+        }
+        Files.delete(registry.data(index.images().get("arm64")));
+        assertThrows(KhaException.class, () -> cache(network).find(name + "1", BOTH));
     }
 
     @Test

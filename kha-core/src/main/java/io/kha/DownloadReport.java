@@ -1,0 +1,53 @@
+package io.kha;
+
+import io.kha.internal.bundle.BundleText;
+import io.kha.internal.util.JsonTrees;
+import java.util.List;
+
+/** What {@link Bundle#probe(Cluster)} has found. Its texts are for people, and have no secret. Immutable. */
+public final class DownloadReport {
+    private final List<String> found;
+    private final List<String> failures;
+    private final List<Problem> warnings;
+
+    DownloadReport(List<String> found, List<String> failures, List<Problem> warnings) {
+        this.found = found;
+        this.failures = failures;
+        this.warnings = warnings;
+    }
+
+    /** Returns whether nothing has failed. */
+    public boolean passed() {
+        return failures.isEmpty();
+    }
+
+    /** A line for each program, image, chart and manifest that can be had. */
+    public List<String> found() {
+        return found;
+    }
+
+    /** What cannot be had, each with the reason and what to do. */
+    public List<String> failures() {
+        return failures;
+    }
+
+    /** What could not be tried or is odd, and does not stop a build. */
+    public List<Problem> warnings() {
+        return warnings;
+    }
+
+    /** Returns {@code passed}, {@code found}, {@code failures} and {@code warnings} as JSON. */
+    public String toJson() {
+        var root = JsonTrees.JSON.createObjectNode().put("passed", passed());
+        found.forEach(root.putArray("found")::add);
+        failures.forEach(root.putArray("failures")::add);
+        BundleText.addWarnings(root, warnings);
+        return root.toPrettyString().replace("\r\n", "\n") + "\n";
+    }
+
+    /** Returns the report for a person. */
+    @Override
+    public String toString() {
+        return BundleText.of(this);
+    }
+}

@@ -1,0 +1,120 @@
+package io.kha.internal.bundle;
+
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.Problem;
+import io.kha.internal.download.Watcher;
+import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.inventory.ReleaseSites;
+import io.kha.internal.releases.Artifacts;
+import io.kha.internal.releases.ReleaseFile;
+import io.kha.internal.util.Shown;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Tries all that {@link Gathering} finds, without the images' layers, and makes no bundle of it. */
+public final class Probing {
+    private final Cluster given;
+    private final Gathering gathering;
+
+    /** Has an empty cache, so that it asks for a file that the user's cache has already. */
+    private final ReleaseSites afresh;
+
+    private final List<String> found = new ArrayList<>();
+
+    /** What can be had, and what cannot. */
+    public record Probed(List<String> found, List<String> failures, List<Problem> warnings) {}
+
+    /**
+     * Asks nothing yet.
+     *
+     * @param wishes checked ones
+     * @param folder a temporary one
+     */
+    public Probing(Cluster given, Wishes wishes, InventoryReader reader, Path folder, Watcher watcher) {
+        var cluster = given.with(c -> c.downloads(same -> same)); // kubeadm and Helm tell the images
+        this.given = given;
+        this.gathering = new Gathering(cluster, wishes, reader, folder, watcher);
+        this.afresh =
+                new ReleaseSites(folder.resolve("afresh"), cluster.downloads().orElseThrow(), watcher);
+    }
+
+    public Probed all() throws IOException, InterruptedException {
+        gathering.visit(this::program, this::image);
+        // The query of a manifest's URL may have a token.
+        gathering.entries.forEach(
+                entry -> found.add(entry.kind() + " " + entry.name().replaceFirst("\\?.*", "")));
+        return new Probed(
+                found.stream().map(Shown::visible).toList(),
+                gathering.problems.stream().distinct().toList(),
+                List.copyOf(gathering.warnings));
+    }
+
+    private void program(ReleaseFile file) throws IOException, InterruptedException {
+        if (!Artifacts.of(given).contains(file.artifact())) {
+            return;
+        }
+        int before = gathering.problems.size();
+        gathering.attempt(() -> contents(file));
+        if (file.digest().isPresent()) {
+            compare(file, file.digest().get());
+        }
+        if (gathering.problems.size() == before) {
+            found.add(file + (file.digest().isPresent() ? ", with the pinned digest" : ", by its checksum file alone"));
+        }
+    }
+
+    /** Reads the file as a plan does. */
+    private void contents(ReleaseFile file) throws InterruptedException {
+        var source = gathering.sites.has(file) ? afresh : gathering.sites;
+        var machine = file.architecture().machine();
+        var machines = gathering.programs.with(List.of(file), source).machines();
+        var prefix = "@" + machine + " ";
+        var other = machines.entrySet().stream()
+                .filter(program -> program.getKey().startsWith(prefix))
+                .map(Map.Entry::getValue)
+                .filter(its -> !its.equals(machine))
+                .findFirst();
+        if (other.isPresent()) {
+            throw new KhaException(file.id() + " has a program for " + other.get() + ", not for " + machine
+                    + ": check that the mirror has the original file");
+        }
+    }
+
+    /** A build needs no checksum file for a pinned digest, and the definition's digest may be that of a build of its own. */
+    private void compare(ReleaseFile file, String pinned) throws InterruptedException {
+        String listed;
+        try {
+            listed = afresh.listed(file);
+        } catch (KhaException e) {
+            gathering.warnings.add(Problem.warning(
+                    file.toString(),
+                    "its pinned digest was not compared with the checksum file (" + e.getMessage() + ")",
+                    "a build does not need that file"));
+            return;
+        }
+        if (listed.equals(pinned)) {
+            return;
+        }
+        var what = "the checksum file has the SHA-256 " + listed + " for " + file.id() + ", but ";
+        if (file.downloads().digests().containsKey(file.id())) {
+            gathering.warnings.add(Problem.warning(
+                    "downloads.digests",
+                    what + "the definition has " + pinned,
+                    "correct the digest, unless the file is a build of your own"));
+        } else {
+            gathering.problems.add(what + "kha has pinned " + pinned + ": check that the server has the original"
+                    + " files; if it is the project's own site, report this to kha's authors");
+        }
+    }
+
+    private void image(String name) throws InterruptedException {
+        var architectures =
+                gathering.architectures.stream().map(String::valueOf).toList();
+        var digest = gathering.registries.find(name, architectures);
+        found.add("image " + name + (name.endsWith(digest) ? "" : ", " + digest));
+    }
+}
