@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -23,11 +24,21 @@ import java.util.stream.Collectors;
 
 /**
  * Turns swap off, now and after a reboot. The kubelet does not start with swap unless its configuration says {@code failSwapOn: false}.
- * Swap that is not in {@code /etc/fstab} comes from systemd's swap units (zram, swap partitions), which are masked, or from a program.
- * Known services that turn swap on are disabled. For unknown programs, the kubelet's unit turns swap off before the kubelet starts.
+ * Taking it out of {@code /etc/fstab} is not enough: just then systemd turns on a swap partition by its GPT type. So a host that has or
+ * had swap gets systemd's swap units masked, and known services that turn swap on are disabled. For cloud-init and other programs, the
+ * kubelet's unit turns swap off before the kubelet starts.
  */
 public final class Swap extends NamedStep {
     private static final String TABLE = "/etc/fstab";
+    private static final String MARK = "# kha: ";
+
+    /** Exist if a boot starts swap units: those that are enabled, and those made of fstab, zram's settings or a GPT. */
+    private static final List<Read.File> UNIT_FOLDERS = List.of(
+            Read.file("/etc/systemd/system/swap.target.wants"),
+            Read.file("/run/systemd/generator/swap.target.requires"),
+            Read.file("/run/systemd/generator/swap.target.wants"),
+            Read.file("/run/systemd/generator.late/swap.target.wants"));
+
     /** The target that starts all swap units (systemd.special). */
     private static final Read.Unit UNITS = new Read.Unit("swap.target");
 
@@ -51,6 +62,7 @@ public final class Swap extends NamedStep {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(List.of(
                 Read.text(TABLE), Read.text(KubeletUnit.SWAP_OFF), UNITS, new Read.Unit(Names.KUBELET), ACTIVE));
+        reads.addAll(UNIT_FOLDERS);
         SERVICES.forEach(name -> reads.add(new Read.Unit(name)));
         return reads;
     }
@@ -58,14 +70,14 @@ public final class Swap extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         if (!hinders(fleet.cluster(), seen.host())) {
-            return Decision.satisfied();
+            return allowed(seen);
         }
         var ops = new ArrayList<Op>();
         var text = seen.text(TABLE);
-        long listed = text.lines().filter(Swap::mounts).count();
-        if (listed > 0) {
+        boolean listed = text.lines().anyMatch(Swap::mounts);
+        if (listed) {
             var without = text.lines()
-                    .map(line -> mounts(line) ? "# kha: " + line : line)
+                    .map(line -> mounts(line) ? MARK + line : line)
                     .collect(Collectors.joining("\n", "", "\n"));
             ops.add(NeededOps.rewritten(seen, TABLE, without));
         }
@@ -73,26 +85,51 @@ public final class Swap extends NamedStep {
                 .filter(name -> seen.unit(name).enabled().startsWith("enabled"))
                 .toList();
         services.forEach(name -> ops.addAll(NeededOps.off(seen, name))); // swapspace adds swap whenever memory is short
-        var swaps = CommandOutput.of(seen, ACTIVE);
-        long active = swaps.lines().skip(1).count();
-        if (active > listed || swaps.contains("/dev/zram")) { // a line in fstab may be for a disk that is gone
+        boolean active = CommandOutput.of(seen, ACTIVE).lines().count() > 1;
+        if (active || listed || mayComeBack(seen)) {
             if (!NeededOps.masked(seen.get(UNITS))) {
                 ops.add(new Op.Unit(UNITS.name(), Op.Unit.Action.MASK));
             }
             var dropIn = NeededOps.text(seen, KubeletUnit.SWAP_OFF, KubeletUnit.swapOff());
             ops.addAll(dropIn);
-            if (!dropIn.isEmpty() && seen.unit(Names.KUBELET).exists()) {
-                ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
+            if (!dropIn.isEmpty()) {
+                ops.addAll(reloaded(seen));
             }
         }
-        if (active > 0) {
+        if (active) {
             ops.add(NeededOps.command(
                     List.of("swapoff", "-a"),
                     Duration.ofMinutes(2),
                     Map.of(ACTIVE, new CommandAnswer(0, "Filename\n", ""))));
         }
-        return Decision.of(
-                services.isEmpty() ? "swap is on" : String.join(", ", services) + " turns swap on at each boot", ops);
+        if (!services.isEmpty()) {
+            return Decision.of(String.join(", ", services) + " turns swap on at each boot", ops);
+        }
+        return Decision.of(active || listed ? "swap is on" : "swap may come back at the next boot", ops);
+    }
+
+    /** Whether an earlier apply or the user has turned swap off. */
+    private static boolean mayComeBack(Seen seen) {
+        return seen.text(TABLE).lines().anyMatch(line -> line.startsWith(MARK) && mounts(line.substring(MARK.length())))
+                || UNIT_FOLDERS.stream().anyMatch(folder -> seen.get(folder).exists());
+    }
+
+    /** Ends what would turn off the swap that the definition allows now. The drop-in tells that the mask is kha's, so it goes last. */
+    private static Decision allowed(Seen seen) {
+        return seen.get(Read.text(KubeletUnit.SWAP_OFF)).exists()
+                ? Decision.change(
+                        "the kubelet may run with swap, but kha still keeps it off",
+                        Lists.concat(
+                                NeededOps.unmasked(seen, UNITS.name()),
+                                List.of(new Op.Remove(KubeletUnit.SWAP_OFF)),
+                                reloaded(seen)))
+                : Decision.satisfied();
+    }
+
+    private static List<Op> reloaded(Seen seen) {
+        return seen.unit(Names.KUBELET).exists()
+                ? List.of(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD))
+                : List.of();
     }
 
     /** Whether a node's kubelet refuses to start with swap. */

@@ -1,0 +1,7 @@
+given:
+  m1: {files: {/etc/systemd/system/swap.target.wants: folder}}
+expect:
+  change: swap may come back at the next boot
+  ops:
+    - "systemd: mask swap.target"
+    - write /etc/systemd/system/kubelet.service.d/20-kha-swap.conf 0644
