@@ -2,14 +2,17 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the hosts' names into kha's block of /etc/hosts. Among many workers each gets only its neighbours in the definition, or each new
@@ -31,10 +35,17 @@ import java.util.stream.Collectors;
  */
 public final class HostNames extends NamedStep {
     /**
-     * The template from which cloud-init writes {@link Names#ETC_HOSTS} at each boot if {@code manage_etc_hosts} is true, which a comment in the file
-     * says.
+     * The templates of the families that kha supports. If {@code manage_etc_hosts} is true, cloud-init writes {@link Names#ETC_HOSTS} from
+     * one of them at each boot, and a comment in the file says so. Its package has all of them on every distribution.
      */
-    public static final String TEMPLATE = "/etc/cloud/templates/hosts.debian.tmpl";
+    private static final List<String> TEMPLATES =
+            Stream.of("debian", "redhat", "openeuler").map(HostNames::template).toList();
+
+    /** The reads for {@link #templates}. */
+    public static final List<Read<?>> READS = Lists.concat(
+            OsRelease.READS,
+            List.of(Read.text(Names.ETC_HOSTS)),
+            TEMPLATES.stream().map(Read::text).toList());
 
     private static final String MANAGED = "manage_etc_hosts";
 
@@ -50,9 +61,11 @@ public final class HostNames extends NamedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return scope.cluster().masters().contains(scope.host())
-                ? List.of(Read.text(Names.ETC_HOSTS), Read.text(TEMPLATE), Read.text(Notes.DROPPED_HOSTS))
-                : List.of(Read.text(Names.ETC_HOSTS), Read.text(TEMPLATE), new Read.Unit(Firewall.FIREWALLD));
+        return Lists.with(
+                READS,
+                scope.cluster().masters().contains(scope.host())
+                        ? Read.text(Notes.DROPPED_HOSTS)
+                        : new Read.Unit(Firewall.FIREWALLD));
     }
 
     @Override
@@ -79,12 +92,8 @@ public final class HostNames extends NamedStep {
             ops.add(NeededOps.written(Names.ETC_HOSTS, "0644", Content.of(wanted)));
         }
         var managed = now.contains(MANAGED);
-        if (managed && seen.get(Read.text(TEMPLATE)).isFile()) {
-            var source = seen.text(TEMPLATE);
-            var merged = HostsFile.merge(source, hosts);
-            if (!merged.equals(source)) {
-                ops.add(NeededOps.rewritten(seen, TEMPLATE, merged));
-            }
+        if (managed) {
+            ops.addAll(inTemplates(seen, hosts));
         }
         return Decision.of(
                 managed
@@ -92,6 +101,37 @@ public final class HostNames extends NamedStep {
                                 + MANAGED + ")"
                         : "entries are missing or differ",
                 ops);
+    }
+
+    /** The template that cloud-init uses; then Debian's, into which kha once put its block on every distribution. */
+    public static List<String> templates(Seen seen) {
+        var text = seen.text(Names.ETC_HOSTS);
+        var used = TEMPLATES.stream()
+                .filter(text::contains)
+                .findFirst()
+                .orElseGet(() ->
+                        template(text.contains(MANAGED) && Distribution.of(seen).isRedHat() ? "redhat" : "debian"));
+        return Stream.of(used, template("debian")).distinct().toList();
+    }
+
+    private static List<Op> inTemplates(Seen seen, List<Host> hosts) {
+        var templates = templates(seen);
+        var used = templates.get(0);
+        var ops = new ArrayList<Op>();
+        for (var path : templates) {
+            var source = seen.text(path);
+            var merged = HostsFile.merge(source, path.equals(used) ? hosts : List.of());
+            boolean concerned =
+                    path.equals(used) || !HostsFile.addresses(source).isEmpty();
+            if (concerned && seen.get(Read.text(path)).isFile() && !merged.equals(source)) {
+                ops.add(NeededOps.rewritten(seen, path, merged));
+            }
+        }
+        return ops;
+    }
+
+    private static String template(String family) {
+        return "/etc/cloud/templates/hosts." + family + ".tmpl";
     }
 
     private static List<Host> listed(Seen seen, Fleet fleet) {

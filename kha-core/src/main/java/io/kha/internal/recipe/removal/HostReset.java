@@ -60,10 +60,9 @@ public record HostReset(StepId stepId, String title)
                         Read.text(Notes.CLUSTER),
                         DefinedFiles.NOTE,
                         Read.file(Notes.RESET_BEGUN),
-                        Read.text(Names.ETC_HOSTS),
-                        Read.text(HostNames.TEMPLATE),
                         ResetScope.read(scope.cluster()),
                         new Read.Unit(Firewall.FIREWALLD)),
+                HostNames.READS,
                 Ownership.READS,
                 membership(scope.host(), scope.cluster()),
                 EtcdData.reads(scope.cluster()),
@@ -121,7 +120,7 @@ public record HostReset(StepId stepId, String title)
                 .attached(Duration.ofMinutes(10), Map.of()));
         ops.addAll(RuntimeAccess.none(cluster).ops(seen));
         ops.addAll(DockerBridge.undo(seen, cluster));
-        for (var path : List.of(Names.ETC_HOSTS, HostNames.TEMPLATE)) {
+        for (var path : Lists.concat(List.of(Names.ETC_HOSTS), HostNames.templates(seen))) {
             if (!HostsFile.addresses(seen.text(path)).isEmpty()) {
                 ops.add(NeededOps.rewritten(seen, path, HostsFile.merge(seen.text(path), List.of())));
             }
