@@ -107,8 +107,8 @@ class ErrorsTest extends OnTheLab {
         }
         assertTrue(message.contains("worker-1"), message);
         assertTrue(
-                message.contains("7 MiB are free on /var/lib: free at least 256 MiB there")
-                        || message.contains("8 MiB are free on /var/lib: free at least 256 MiB there"),
+                message.contains("7 MiB are free on /var/lib, but a new node needs 2048")
+                        || message.contains("8 MiB are free on /var/lib, but a new node needs 2048"),
                 message);
     }
 

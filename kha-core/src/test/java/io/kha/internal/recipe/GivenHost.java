@@ -38,7 +38,9 @@ final class GivenHost {
         command("uname -m", "x86_64\n");
         command("id -u", "0\n");
         command("date +%s", Pems.NOW.getEpochSecond() + "\n");
-        command("df -Pk *", "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/vda1 9 1 900000 1% /\n");
+        command(
+                "df -Pk *",
+                "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/vda1 40000000 4000000 36000000 10% /\n");
         command("cat /proc/swaps", "Filename Type Size Used Priority\n");
         command("cat /proc/filesystems", "nodev\tproc\n\text4\n");
         command("ip -4 route show *", "");

@@ -2,9 +2,12 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.Vip;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
@@ -13,10 +16,12 @@ import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -25,20 +30,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Refuses hosts that are unfit for a cluster, before any host is changed. */
 public final class HostFacts extends NamedStep implements Reviewer {
     private static final Read.Command USER = Read.command("id", "-u");
     static final Read.Command CLOCK = Read.passing("date", "+%s");
-    static final Read.Command SPACE = Read.passing("df", "-Pk", "/etc", "/usr", "/var/lib");
     private static final Read.File IDENTITY = Read.text("/etc/machine-id");
+    private static final Read.File CLAIMED = Read.text(Notes.CLUSTER);
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,15}");
-    private static final Pattern KIB = Pattern.compile("-?[0-9]{1,18}");
 
     /** The allowed clock difference. Certificates begin five minutes in the past. */
     private static final int SKEW_SECONDS = 60;
-
-    private static final long SPACE_KIB = 256 * 1024L;
 
     public HostFacts() {
         super(StepId.HOST_FACTS, "the host is fit for a cluster");
@@ -47,7 +50,11 @@ public final class HostFacts extends NamedStep implements Reviewer {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(
-                List.of(Machine.READ, USER, CLOCK, SPACE, IDENTITY, HostFiles.READ, Roles.KUBELET));
+                List.of(Machine.READ, USER, CLOCK, IDENTITY, HostFiles.READ, Roles.KUBELET, CLAIMED));
+        reads.addAll(DiskSpace.reads(scope.host(), scope.cluster()));
+        if (Where.isNode(scope.cluster(), scope.host())) {
+            reads.add(NodeRequirements.CRASH_KERNEL);
+        }
         vip(scope.host(), scope.cluster()).map(HostFacts::link).ifPresent(reads::add);
         if (Release.of(scope.cluster()).needsLinux419()) {
             reads.add(KernelModules.RELEASE);
@@ -103,7 +110,19 @@ public final class HostFacts extends NamedStep implements Reviewer {
                                 + vip.get().address(),
                         "remove " + Remedy.INTERFACE.in(fleet)
                                 + ", and kha finds each master's interface; or set an interface that all masters have (see `ip link`)")
-                : space(seen).or(() -> NodeRequirements.refusal(seen, fleet)).orElseGet(Decision::satisfied);
+                : space(seen, fleet.cluster())
+                        .or(() -> NodeRequirements.refusal(seen, fleet))
+                        .orElseGet(Decision::satisfied);
+    }
+
+    private static Optional<Decision> space(Seen seen, Cluster cluster) {
+        return (isNew(seen) ? DiskSpace.ofNewHost(seen, cluster) : Optional.<Decision>empty())
+                .or(() -> DiskSpace.ofSystem(seen));
+    }
+
+    /** A build that was interrupted has used some of the space already, and must be able to go on. */
+    private static boolean isNew(Seen seen) {
+        return !seen.get(Roles.KUBELET).exists() && !seen.get(CLAIMED).exists();
     }
 
     private static Map<String, List<Host>> byIdentity(Fleet fleet) {
@@ -140,26 +159,26 @@ public final class HostFacts extends NamedStep implements Reviewer {
         return said.ok() && SECONDS.matcher(text).matches() ? Optional.of(Long.valueOf(text)) : Optional.empty();
     }
 
-    /** Refuses a host whose disk is nearly full. */
-    static Optional<Decision> space(Seen seen) {
-        var name = seen.host().name();
-        for (var line : CommandOutput.of(seen, SPACE).lines().skip(1).toList()) {
-            var fields = line.strip().split("\\s+");
-            if (fields.length < 6 || !KIB.matcher(fields[3]).matches()) {
-                throw CommandOutput.unknown(seen, SPACE);
-            }
-            if (Long.parseLong(fields[3]) < SPACE_KIB) {
-                return Optional.of(Decision.refused(
-                        name,
-                        "only " + Long.parseLong(fields[3]) / 1024 + " MiB are free on " + fields[5],
-                        "free at least " + SPACE_KIB / 1024 + " MiB there"));
-            }
+    /** Warns of new nodes that are small, but not too small to be built. */
+    private static List<Problem> small(Fleet fleet) {
+        return fleet.answering(Where.nodes(fleet.cluster())).stream()
+                .flatMap(node -> small(fleet.seen(node), fleet.cluster()))
+                .toList();
+    }
+
+    private static Stream<Problem> small(Seen node, Cluster cluster) {
+        try {
+            return isNew(node)
+                    ? Stream.concat(
+                            DiskSpace.warning(node, cluster).stream(), NodeRequirements.warning(node, cluster).stream())
+                    : Stream.empty();
+        } catch (UnknownRead u) {
+            return Stream.empty(); // the step itself says what it cannot read
         }
-        return Optional.empty();
     }
 
     @Override
     public Review review() {
-        return new Review(Topic.FILES_OF_FLAGS, MissingFiles::problems);
+        return new Review(Topic.FILES_OF_FLAGS, plan -> Lists.concat(MissingFiles.problems(plan), small(plan.fleet())));
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports a wrong clock, a full disk, a missing file that a flag names, and files for another processor. Every plan refuses them. */
+/** Reports a wrong clock, a full disk, a missing file that a flag names, and files for another processor. */
 public final class HostFitCheck extends NamedCheck {
     public HostFitCheck() {
         super("host/fit", Cluster::hosts);
@@ -21,7 +21,7 @@ public final class HostFitCheck extends NamedCheck {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
-                List.of(HostFacts.CLOCK, HostFacts.SPACE),
+                Lists.with(DiskSpace.reads(scope.host(), scope.cluster()), HostFacts.CLOCK),
                 HostMachine.reads(scope.inventory()),
                 FlagFiles.reads(scope.host(), scope.cluster()));
     }
@@ -35,11 +35,15 @@ public final class HostFitCheck extends NamedCheck {
         var unfit = hosts.stream()
                 .map(fleet::seen)
                 .flatMap(seen ->
-                        Stream.of(HostFacts.clock(seen), HostFacts.space(seen), HostMachine.finding(seen, fleet)))
+                        Stream.of(HostFacts.clock(seen), DiskSpace.ofSystem(seen), HostMachine.finding(seen, fleet)))
                 .flatMap(Optional::stream)
                 .map(Decision.Refused.class::cast)
                 .map(refusal ->
                         error(refusal.where(), refusal.what() + ", so plans refuse the host", refusal.remedy()));
-        return Stream.concat(unfit, files).toList();
+        var full = hosts.stream()
+                .flatMap(host -> DiskSpace.ofPrograms(fleet.seen(host), fleet.cluster()).stream())
+                .map(Decision.Refused.class::cast)
+                .map(disk -> error(disk.where(), disk.what(), disk.remedy()));
+        return Stream.of(unfit, full, files).flatMap(each -> each).toList();
     }
 }

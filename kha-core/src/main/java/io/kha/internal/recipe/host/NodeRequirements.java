@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
+import io.kha.Problem;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
@@ -10,6 +11,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.Read;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -19,10 +21,17 @@ public final class NodeRequirements {
     private static final String PROCESSOR = "/sys/devices/system/cpu/cpu";
     private static final Pattern MEMORY = Pattern.compile("(?m)^MemTotal:\\s*(\\d{1,15}) kB");
 
+    /** Missing where the kernel cannot load another one, and a link in newer kernels. */
+    static final Read.Command CRASH_KERNEL = Read.passing("cat", "/sys/kernel/kexec_crash_size");
+
+    private static final Pattern BYTES = Pattern.compile("\\d{7,15}");
     private static final Pattern BEFORE_419 = Pattern.compile("[1-3]\\.|4\\.1?[0-8]\\b|4\\.9\\b");
 
     /** The memory that a master needs, in MiB: kubeadm's ControlPlaneMem. */
     private static final long MASTER_MEMORY = 1700;
+
+    /** What a machine of 1 GiB has left beside its kernel, in MiB. */
+    private static final long WORKER_MEMORY = 850;
 
     private NodeRequirements() {}
 
@@ -32,11 +41,9 @@ public final class NodeRequirements {
                 || seen.get(Roles.KUBELET).exists()) { // already a node, whose kubelet runs
             return Optional.empty();
         }
-        var files = HostFiles.of(seen);
         return ofVersion(seen, cluster)
                 .or(() -> cluster.masters().contains(seen.host())
-                        ? processors(seen, cluster, files.keySet())
-                                .or(() -> memory(seen, cluster, files.getOrDefault("/proc/meminfo", "")))
+                        ? processors(seen, cluster, HostFiles.of(seen).keySet()).or(() -> memory(seen, cluster))
                         : Optional.empty());
     }
 
@@ -92,18 +99,55 @@ public final class NodeRequirements {
                 : Optional.empty();
     }
 
-    private static Optional<Decision> memory(Seen seen, Cluster cluster, String told) {
-        var total = MEMORY.matcher(told);
-        return Release.of(cluster).checksMemory()
-                        && total.find()
-                        && Long.parseLong(total.group(1)) / 1024 < MASTER_MEMORY
-                        && !ignored(cluster, "Mem")
-                ? refused(
-                        seen,
-                        "the host has " + Long.parseLong(total.group(1)) / 1024 + " MiB of memory, but kubeadm needs "
-                                + MASTER_MEMORY + " on a master",
-                        "add memory, or allow less: " + Remedy.IGNORE_PREFLIGHT.in(cluster, "Mem"))
+    private static Optional<Decision> memory(Seen seen, Cluster cluster) {
+        return Release.of(cluster).checksMemory() && !ignored(cluster, "Mem")
+                ? less(seen, MASTER_MEMORY)
+                        .flatMap(has -> refused(
+                                seen,
+                                has + ", but kubeadm needs " + MASTER_MEMORY + " on a master",
+                                more(seen) + ", or allow less: " + Remedy.IGNORE_PREFLIGHT.in(cluster, "Mem")))
                 : Optional.empty();
+    }
+
+    /** Warns of little memory on a node that kubeadm does not check: a worker, or a master from binaries or of an old release. */
+    static Optional<Problem> warning(Seen seen, Cluster cluster) {
+        boolean master = cluster.masters().contains(seen.host());
+        if (master && cluster.binaries().isEmpty() && Release.of(cluster).checksMemory()) {
+            return Optional.empty();
+        }
+        long needed = master ? MASTER_MEMORY : WORKER_MEMORY;
+        return less(seen, needed)
+                .map(has -> Problem.warning(
+                        seen.host().name(),
+                        has + ", but a " + (master ? "master" : "worker") + " should have " + needed,
+                        more(seen)));
+    }
+
+    /** Says how much memory the host has, if that is less than so many MiB. */
+    private static Optional<String> less(Seen seen, long needed) {
+        return MEMORY.matcher(HostFiles.of(seen).getOrDefault("/proc/meminfo", ""))
+                .results()
+                .findFirst()
+                .map(total -> Long.parseLong(total.group(1)) / 1024)
+                .filter(has -> has < needed)
+                .map(has -> "the host has " + has + " MiB of memory"
+                        + crashKernel(seen)
+                                .map(mib -> ", after " + mib + " were reserved for a crash kernel")
+                                .orElse(""));
+    }
+
+    private static String more(Seen seen) {
+        return "add memory"
+                + (crashKernel(seen).isPresent()
+                        ? ", or boot the host without crashkernel= on the kernel's command line"
+                        : "");
+    }
+
+    /** The MiB that are reserved for kdump, and so missing from {@code MemTotal}. */
+    private static Optional<Long> crashKernel(Seen seen) {
+        return Optional.of(seen.get(CRASH_KERNEL).out().strip())
+                .filter(BYTES.asMatchPredicate())
+                .map(bytes -> Long.parseLong(bytes) >> 20);
     }
 
     private static boolean ignored(Cluster cluster, String check) {
