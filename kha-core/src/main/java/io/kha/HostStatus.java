@@ -59,6 +59,14 @@ public final class HostStatus {
         return Optional.ofNullable(values.cordoned);
     }
 
+    /**
+     * The conditions under which the host's node evicts pods and takes no new ones, such as {@code DiskPressure}. Empty if it has none, or if
+     * that is unknown: then {@link #ready()} is empty too.
+     */
+    public List<String> pressure() {
+        return values.pressure;
+    }
+
     /** The version of the kubelet, such as {@code v1.36.2}. */
     public Optional<String> kubelet() {
         return Optional.ofNullable(values.kubelet);
@@ -93,6 +101,7 @@ public final class HostStatus {
         private final List<String> roles;
         private String address;
         private String unreachableReason = "";
+        private List<String> pressure = List.of();
 
         @Nullable
         private String os;
@@ -132,6 +141,7 @@ public final class HostStatus {
             node = other.node;
             ready = other.ready;
             cordoned = other.cordoned;
+            pressure = other.pressure;
             kubelet = other.kubelet;
             runtime = other.runtime;
             apiserver = other.apiserver;
@@ -163,6 +173,13 @@ public final class HostStatus {
             node = null;
             ready = false;
             cordoned = false;
+            pressure = List.of();
+            return this;
+        }
+
+        /** Sets the conditions under which the host's node evicts pods. */
+        public Builder pressure(List<String> conditions) {
+            pressure = conditions.stream().map(shown).toList();
             return this;
         }
 

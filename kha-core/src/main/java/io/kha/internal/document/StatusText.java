@@ -107,6 +107,9 @@ public final class StatusText {
             if (host.cordoned().orElse(false)) {
                 table.note("cordoned");
             }
+            if (!host.pressure().isEmpty()) {
+                table.note("evicts pods: " + String.join(", ", host.pressure()));
+            }
             if (!host.apiserver().orElse(true)) {
                 table.note("the apiserver is not ready");
             }

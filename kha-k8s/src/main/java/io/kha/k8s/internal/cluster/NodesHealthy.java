@@ -8,11 +8,23 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code nodes/healthy}: every host is a Ready node that takes pods, with a kubelet of the version, and there are no others. */
 final class NodesHealthy extends ApiCheck {
+    /** The conditions under which a kubelet evicts pods, with their remedies. */
+    private static final Map<String, String> PRESSURE = Map.of(
+            "DiskPressure",
+                    "make room on the disks of the kubelet and the container runtime (`df -h` and `df -i` on the host)",
+            "MemoryPressure", "give the host more memory, or its pods limits for it",
+            "PIDPressure", "end what starts so many processes on the host, or set podPidsLimit for the kubelet");
+
+    /** Those that a node has. */
+    static List<String> pressure(Doc node) {
+        return PRESSURE.keySet().stream().filter(node::is).sorted().toList();
+    }
 
     @Override
     public String id() {
@@ -43,6 +55,12 @@ final class NodesHealthy extends ApiCheck {
                                         ? "install a pod network, because the definition brings none; if one is installed, "
                                         : "")
                                 + "read the kubelet's log on the host: journalctl -u kubelet");
+            }
+            for (var condition : pressure(node)) {
+                findings.error(
+                        host.name(),
+                        "the node has " + condition + ", so it evicts pods and takes no new ones",
+                        PRESSURE.get(condition) + "; the kubelet ends the condition some minutes later");
             }
             var version = node.text("status", "nodeInfo", "kubeletVersion");
             if (!version.equals("v" + cluster.kubernetes())) {

@@ -47,6 +47,7 @@ public final class NodesPart extends ApiPart {
                         node.name(),
                         node.is("Ready"),
                         node.text("spec", "unschedulable").equals("true"))
+                .pressure(NodesHealthy.pressure(node))
                 .os(node.text("status", "nodeInfo", "osImage"))
                 .kubelet(node.text("status", "nodeInfo", "kubeletVersion"))
                 .runtime(node.text("status", "nodeInfo", "containerRuntimeVersion"));
