@@ -7,6 +7,7 @@ import io.kha.internal.operations.AdoptionRun;
 import io.kha.internal.operations.BackupRun;
 import io.kha.internal.operations.ClusterJob;
 import io.kha.internal.operations.Credentials;
+import io.kha.internal.operations.DeepVerification;
 import io.kha.internal.operations.DiagnosisRun;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.operations.HostCheckRun;
@@ -340,6 +341,16 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Report checkHosts(Cluster cluster) {
         return calls.run(new HostCheckRun(engine, resources.resolved(cluster))::run);
+    }
+
+    /**
+     * Does {@link #verify}, and then starts a pod on each node to try what applications need: logs, exec, signals, the network between
+     * nodes with packets of full size, a Service, and DNS. Needs no Internet. Locks the masters meanwhile, and deletes the pods again, also
+     * those of a run that was killed. What could not be tried is a finding.
+     */
+    public synchronized Report verifyDeeply(Cluster cluster) {
+        var plain = verify(cluster);
+        return calls.run(() -> DeepVerification.after(plain, target(resources.resolved(cluster))));
     }
 
     /**

@@ -4,15 +4,22 @@ import io.kha.Cluster;
 import io.kha.Kha;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
         name = "verify",
         description = "Checks that the cluster works as defined and is highly available.",
         footer = {"%nExample:", "  kha verify --json"})
 final class Verify extends ClusterCommand {
+    @Option(
+            names = "--deep",
+            description =
+                    "Also start a pod on each node, try the network, a Service, DNS, logs and exec, and delete the pods.")
+    private boolean deep;
+
     @Override
     int run(Kha kha, Cluster cluster) {
-        var report = kha.verify(cluster);
+        var report = deep ? kha.verifyDeeply(cluster) : kha.verify(cluster);
         result(
                 report,
                 () -> document(

@@ -135,6 +135,8 @@ class MainTest {
         kha(1, "apply ./plan.json --yes -f ./larger.yaml").says("plan again");
         assertEquals(0, kha(0, "apply --json").json().path("changes").asInt(-1));
         assertTrue(kha(0, "verify --json").json().path("healthy").asBoolean());
+        assertTrue(
+                kha(0, "verify --deep --json").json().path("checks").toString().contains("deep/network"));
         assertEquals(5, kha(0, "status --json").json().path("hosts").size());
         kha(0, "kubeconfig ./config").says("--context kubernetes-admin@");
         kha(0, "kubeconfig ./config --for ada --group developers").says("--context ada@prod");

@@ -186,7 +186,12 @@ public final class RuntimeCheck {
 
     /** The image with which containerd starts the sandbox of every pod; empty if neither containerd nor its configuration tells. */
     public static Optional<String> sandboxImage(Seen seen) {
-        return SANDBOX.matcher(configured(seen, SANDBOX)).results().findFirst().map(found -> found.group(1));
+        return sandboxImage(configured(seen, SANDBOX));
+    }
+
+    /** The same in the text of a configuration. */
+    public static Optional<String> sandboxImage(String configuration) {
+        return SANDBOX.matcher(configuration).results().findFirst().map(found -> found.group(1));
     }
 
     /** Whether the program docker has its own package, as in Debian from 13 on. */

@@ -73,6 +73,7 @@ public final class Controllers {
         pods.forEach((key, pod) -> objects.put(pod(key), pod));
         replicas.noteEnds();
         nodes();
+        new ProbePods(fleet, objects).start();
         new Admission(objects).publishEndpoints();
         Evictions.countBudgets(objects);
         ApiDefaults.add(objects);
@@ -157,6 +158,12 @@ public final class Controllers {
                             : alive
                                     ? "container runtime network not ready: cni plugin not initialized"
                                     : "Kubelet stopped posting node status.");
+            if (alive && fleet.host(name).diskFull()) {
+                next.withArray("/status/conditions")
+                        .addObject()
+                        .put("type", "DiskPressure")
+                        .put("status", "True");
+            }
             if (alive) {
                 if (KubernetesPrograms.minor(KubernetesPrograms.version(fleet.host(name), "kubelet")) < 14) {
                     condition.put("lastHeartbeatTime", fleet.clock().instant().toString()); // later ones have a lease

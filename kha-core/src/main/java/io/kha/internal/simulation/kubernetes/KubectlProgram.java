@@ -38,6 +38,14 @@ public final class KubectlProgram implements Program {
                 ? Flags.value(argv, "--server")
                 : host.text(kubeconfig).replaceFirst("(?s).*server: (\\S+).*", "$1");
         var server = url.replaceFirst("https?://", "");
+        int verb = Math.max(argv.indexOf("logs"), argv.indexOf("exec"));
+        if (verb > 0) {
+            return ApiServers.in(host.fleet())
+                    .at(host, server)
+                    .map(api -> new ProbePods(host.fleet(), api.etcd().objects)
+                            .kubectl(api, argv.subList(verb, argv.size())))
+                    .orElseGet(() -> Program.failed(1, "The connection to the server " + server + " was refused"));
+        }
         if (!Flags.has(argv, "--raw") && !argv.contains("can-i") && !argv.contains("replace")) {
             return Defaults.unknown(argv);
         }

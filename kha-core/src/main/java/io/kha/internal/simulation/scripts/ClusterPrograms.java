@@ -23,6 +23,7 @@ import io.kha.internal.simulation.kubeadm.KubeadmReset;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.KubectlProgram;
 import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.simulation.kubernetes.ProbePods;
 import io.kha.internal.simulation.kubernetes.UnitPrograms;
 import io.kha.internal.simulation.kubernetes.Vips;
 import io.kha.testing.Daemon;
@@ -205,6 +206,9 @@ public final class ClusterPrograms {
         }
         if (argv.indexOf("node-files") == 3) {
             return Program.ok(new KubeadmFiles(host).survey());
+        }
+        if (argv.indexOf("verify-pod") == 3) {
+            return ProbePods.describe(host);
         }
         if (argv.indexOf("stays-up") == 3) {
             return host.unit("kubelet.service").isActive() ? Program.ok("") : Program.failed(3, "activating\n");

@@ -1,0 +1,111 @@
+package io.kha.internal.operations;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.KhaException;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.Lists;
+import io.kha.transport.ApiAnswer;
+import io.kha.transport.Batch;
+import io.kha.transport.Connection;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import io.kha.transport.Watch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The objects of a deep verification. They are in kube-system: pod security and policies exempt it, and a namespace of their own could
+ * not be deleted while any aggregated API is down. What the API refuses is a {@link KhaException}.
+ *
+ * @param run the value of their label, and the name of the Service. Each run has its own, so that no cache knows it
+ */
+public record ProbeObjects(Connection api, String run) {
+    public static final String LABEL = "io.kha/verify";
+
+    private static final String CORE = "/api/v1/namespaces/kube-system/";
+    private static final String PODS = CORE + "pods";
+    private static final String SERVICES = CORE + "services";
+    private static final String POLICIES = "/apis/networking.k8s.io/v1/namespaces/kube-system/networkpolicies";
+
+    /** Creates the Service, and a policy against one that denies all by default. Returns the Service's addresses. */
+    List<String> createService() throws InterruptedException {
+        var selector = "{\"" + LABEL + "\": \"" + run + "\"}";
+        create(POLICIES, run, (ObjectNode) JsonTrees.orMissing("""
+                {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "spec": {"podSelector": {"matchLabels": %s},
+                  "policyTypes": ["Ingress", "Egress"], "ingress": [{}], "egress": [{}]}}
+                """.formatted(selector)));
+        create(SERVICES, run, (ObjectNode) JsonTrees.orMissing("""
+                {"apiVersion": "v1", "kind": "Service",
+                  "spec": {"selector": %s, "ipFamilyPolicy": "PreferDualStack", "ports": [{"port": 8080}]}}
+                """.formatted(selector)));
+        var spec = get(SERVICES + "/" + run).path("spec");
+        return spec.has("clusterIPs")
+                ? Lists.stream(spec.path("clusterIPs")).map(JsonNode::asText).toList()
+                : List.of(spec.path("clusterIP").asText());
+    }
+
+    void createPod(String name, ObjectNode pod) throws InterruptedException {
+        create(PODS, name, pod);
+    }
+
+    private void create(String list, String name, ObjectNode object) throws InterruptedException {
+        object.putObject("metadata").put("name", name).putObject("labels").put(LABEL, run);
+        send("POST", list, object.toString());
+    }
+
+    /** The pods of this run. */
+    List<JsonNode> pods() throws InterruptedException {
+        return items(PODS + "?labelSelector=" + LABEL + "%3D" + run);
+    }
+
+    /** The last warning about a pod, which is all that tells why it gets no sandbox; empty if there is none. */
+    String warning(String pod) throws InterruptedException {
+        return items(CORE + "events?fieldSelector=type%3DWarning,involvedObject.name%3D" + pod).stream()
+                .map(event -> event.path("message").asText())
+                .reduce("", (earlier, later) -> later);
+    }
+
+    /** The paths of the objects of all runs. */
+    List<String> all() throws InterruptedException {
+        var paths = new ArrayList<String>();
+        for (var list : List.of(SERVICES, PODS, POLICIES)) {
+            items(list + "?labelSelector=" + LABEL).forEach(object -> paths.add(list + "/" + ApiLists.name(object)));
+        }
+        return paths;
+    }
+
+    /** Deletes the objects of all runs. Pods stay until their kubelets have stopped them. */
+    void delete() throws InterruptedException {
+        for (var path : all()) {
+            send("DELETE", path, "");
+        }
+    }
+
+    List<JsonNode> items(String list) throws InterruptedException {
+        return Lists.stream(get(list).path("items")).toList();
+    }
+
+    private JsonNode get(String path) throws InterruptedException {
+        var read = new Read.Api(path);
+        var answer = (ApiAnswer)
+                api.execute(Batch.reading(List.of(read)), Watch.NONE).answers().get(read);
+        if (answer == null || !answer.found()) {
+            throw new KhaException("GET " + path + (answer == null ? ": no answer" : ": HTTP " + answer.status()));
+        }
+        return JsonTrees.orMissing(answer.body());
+    }
+
+    private void send(String method, String path, String body) throws InterruptedException {
+        var op = new Op.Api(method + " " + path, method, path, "application/json", Content.of(body), Map.of());
+        var result = api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE)
+                .results()
+                .get(0);
+        if (!result.ok()) {
+            throw new KhaException(op.describe() + ": " + result.err());
+        }
+    }
+}
