@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,7 @@ public final class OperatingSystem {
         List<String> modules = List.of();
         Map<String, String> sysctl = Map.of();
         List<String> ports = List.of();
+        ContainerdSettings containerd = ContainerdSettings.asFound();
 
         List<Object> all() {
             return List.of(
@@ -55,7 +57,8 @@ public final class OperatingSystem {
                     services,
                     modules,
                     sysctl,
-                    ports);
+                    ports,
+                    containerd);
         }
     }
 
@@ -178,6 +181,21 @@ public final class OperatingSystem {
         return with(v -> v.ports = Given.list("ports", ports));
     }
 
+    /** Sets containerd's folder and further runtimes. A pool's runtimes are added to the cluster's. */
+    public OperatingSystem containerd(ContainerdSettings settings) {
+        return with(v -> v.containerd = Objects.requireNonNull(settings, "containerd"));
+    }
+
+    /** Changes the same: {@code .containerd(c -> c.root("/data/containerd"))}. */
+    public OperatingSystem containerd(UnaryOperator<ContainerdSettings> change) {
+        return containerd(change.apply(values.containerd));
+    }
+
+    /** containerd's folder and further runtimes. */
+    public ContainerdSettings containerd() {
+        return values.containerd;
+    }
+
     /** These settings with those of a pool on top. */
     OperatingSystem under(OperatingSystem pool) {
         var sysctl = new TreeMap<>(values.sysctl);
@@ -190,6 +208,7 @@ public final class OperatingSystem {
             v.modules = both(modules(), pool.modules());
             v.sysctl = Collections.unmodifiableMap(sysctl);
             v.ports = both(ports(), pool.ports());
+            v.containerd = containerd().under(pool.containerd());
         });
     }
 

@@ -7,4 +7,8 @@ inventory:
 on: w1
 expect:
   change: images are missing
-  ops: ["load registry.k8s.io/kube-proxy:v1"]
+  ops:
+    - "script images-expected: note the images that come next, and remove those that an interrupted run has left"
+    - "load registry.k8s.io/kube-proxy:v1"
+    - "script images-arrived: write the images to the disk"
+    - write /var/lib/kha/pinned-images 0644

@@ -152,7 +152,7 @@ class ForeseenTest {
         assertEquals(List.of(), said(lab.plan().problems(), "every pod"), "the host has it from earlier");
     }
 
-    private static Path archive(Path file, String image) throws IOException {
+    static Path archive(Path file, String image) throws IOException {
         var files = Map.of(
                 "manifest.json",
                 "[{\"Config\":\"c.json\",\"RepoTags\":[\"" + image + "\"]}]",

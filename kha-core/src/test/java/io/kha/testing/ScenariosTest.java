@@ -232,7 +232,7 @@ class ScenariosTest {
     @Test
     void imagesThatCannotBePulledFailByName() {
         var lab = new Lab(cluster("1.20.2", c -> c.masters("10.0.0.1")));
-        lab.fleet.registry(image -> false);
+        lab.fleet.registry(image -> !image.contains("etcd"));
         var failed = assertInstanceOf(Outcome.Failed.class, lab.apply());
         assertTrue(failed.failure().message().contains("etcd"), failed.failure().message());
         lab.fleet.hosts().forEach(h -> h.addImage(Engine.DOCKER, Etcd.external().image(lab.cluster.kubernetes())));

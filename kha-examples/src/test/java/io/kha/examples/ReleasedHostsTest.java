@@ -42,6 +42,7 @@ class ReleasedHostsTest {
             "etcd/guarded",
             "etcd/identity",
             "host/identity",
+            "images/loaded",
             "network/bridge");
 
     private static final List<String> FILES = List.of(
@@ -70,7 +71,11 @@ class ReleasedHostsTest {
             var job = ClusterJob.apply(recipe, hosts.inventory(), Set.of());
             var plan = engine.plan(cluster, job);
             assertEquals(List.of(), plan.errors());
-            assertEquals(CHANGES, steps(plan), plan.diff());
+            var changes = new TreeSet<>(CHANGES);
+            if (version.equals("1.36.2")) {
+                changes.addAll(Set.of("runtime/settings", "runtime/settings-used"));
+            }
+            assertEquals(changes, steps(plan), plan.diff());
             var outcome = engine.apply(plan, job, e -> {}, () -> {}, Cancellation.create());
             assertEquals(Outcome.Applied.class, outcome.getClass(), outcome.toString());
             var second = engine.plan(cluster, job);

@@ -171,6 +171,8 @@ final class SampleOperations {
                     .taints("gpu:NoSchedule")
                     .kubelet(Map.of("maxPods", 30))))));
             add(kha.plan(packaged.with(c -> c.pki(p -> p.kubeletServingCertificates(true)))));
+            add(kha.plan(
+                    packaged.with(c -> c.system(s -> s.containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))))));
             add(kha.plan(packaged.with(c -> c.hardening(Hardening.cis()))));
             add(kha.resetHosts(packaged, WORKER.name()));
             add(kha.plan(packaged.with(c -> c.addons(Addons.of(

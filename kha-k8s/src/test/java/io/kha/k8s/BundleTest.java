@@ -189,7 +189,7 @@ class BundleTest {
                 any -> Secret.of("swordfish"));
         var fleet = SimulatedFleet.of(List.of(first.host("m"), first.host("w"), Host.of("new", "10.0.0.22")));
         fleet.realDownloads();
-        fleet.registry(image -> false);
+        fleet.registry(image -> image.matches(".*/kube-(controller-manager|scheduler):.*")); // left out of the bundles
         fleet.host("m").machine("aarch64");
         var sent = operations(fleet, "m");
         try (var kha = kha(fleet)) {

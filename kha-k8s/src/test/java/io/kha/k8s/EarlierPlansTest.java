@@ -2,9 +2,11 @@ package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
+import io.kha.Outcome;
 import io.kha.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +27,14 @@ class EarlierPlansTest extends WithSeededHosts {
         assertTrue(kha.apply(saved).orThrow().changes() > 0);
     }
 
+    /** A reset's plan knows containerd's configuration, so the nodes get the one that 6edc1b59 wrote. */
+    private void withTheEarlierContainerd() {
+        var path = "/etc/containerd/config.toml";
+        for (var host : List.of(fleet.host("m1"), fleet.host("w1"))) {
+            host.write(path, host.text(path).replaceFirst("(?s)imports = .*?sandbox_image[^\n]*\n", ""));
+        }
+    }
+
     private boolean isNode(String host) {
         return fleet.host(host).file("/etc/kubernetes/kubelet.conf").exists();
     }
@@ -40,17 +50,21 @@ class EarlierPlansTest extends WithSeededHosts {
                         .status());
     }
 
+    /** This kha writes more into containerd's configuration of the new host. */
     @Test
     void anApply() throws IOException {
         running(c -> {});
         var larger = cluster.with(c -> c.workers(w1, m2));
-        applies("apply", larger);
-        assertTrue(isNode("m2"));
+        fleet.forget();
+        var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(Plan.read(larger, SAVED.resolve("apply.json"))));
+        assertTrue(failed.failure().said().contains("since the plan was saved"), failed::toString);
+        assertEquals(List.of(), fleet.log(), "nothing was done");
     }
 
     @Test
     void aResetOfHosts() throws IOException {
         running(c -> {});
+        withTheEarlierContainerd();
         applies("reset-hosts", cluster);
         assertEquals(List.of(true, false), List.of(isNode("m1"), isNode("w1")));
     }
@@ -58,6 +72,7 @@ class EarlierPlansTest extends WithSeededHosts {
     @Test
     void aResetOfTheCluster() throws IOException {
         running(c -> {});
+        withTheEarlierContainerd();
         applies("reset-cluster", cluster);
         assertEquals(List.of(false, false), List.of(isNode("m1"), isNode("w1")));
     }

@@ -171,6 +171,13 @@ class RecordedHostPlansTest extends WithRecordedPlans {
     }
 
     @Test
+    void settingsOfContainerd() {
+        running(c -> {});
+        change("a further runtime", c -> c.system(s -> s.containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))));
+        refusal("runtime/settings", planWith(c -> c.system(s -> s.containerd(d -> d.root("/data/containerd")))));
+    }
+
+    @Test
     void outsideAuthority() {
         var signed = folder.resolve("signed");
         Stream.of("cluster", "etcd", "front-proxy")

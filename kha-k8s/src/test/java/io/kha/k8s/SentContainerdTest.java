@@ -97,7 +97,14 @@ class SentContainerdTest extends WithSnapshots {
         assertEquals(List.of(), hostsOf(upgrade, "runtime/programs"));
         assertEquals(List.of(PACKAGED), hostsOf(upgrade, "upgrade/containerd"));
         List.of(DEBIAN, ROCKY, PACKAGED).forEach(index -> assertEquals(PROGRAM + " 2.3.1", runs(index)));
-        assertEquals(configuration, host(DEBIAN).text("/etc/containerd/config.toml"));
+        var converted = host(DEBIAN).text("/etc/containerd/config.toml");
+        List.of(
+                        "version = 4",
+                        "SystemdCgroup = true",
+                        "/etc/containerd/certs.d",
+                        "cri.v1.images\".registry.configs.\"registry.example.org")
+                .forEach(words -> says(words, converted));
+        assertFalse(converted.contains("grpc.v1.cri"), converted);
         Converged.check(kha, with("2.2.1"));
 
         host(ROCKY).delete(PROGRAM + "-shim-runc-v2");

@@ -5,6 +5,7 @@ import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.RegistryHosts;
 import io.kha.internal.util.Shown;
@@ -69,6 +70,11 @@ final class FilesCheck implements Check {
                             name -> path.matches("/etc/(apt/sources\\.list|yum\\.repos)\\.d/" + Pattern.quote(name)))) {
                 findings.error(
                         where, "kha writes to " + path + " for the repository of that name", "remove one of the two");
+            } else if (path.equals(ContainerdConfig.PATH)) {
+                findings.error(
+                        where,
+                        "kha, Kubernetes or the system writes to " + path,
+                        "use system.containerd, or a drop-in such as " + ContainerdConfig.DROP_INS + "own.toml");
             } else if (TAKEN.matcher(path).matches()
                     || path.startsWith(draft.etcd().dataDir() + "/")
                     || path.startsWith(draft.kubeadm().certificatesDir().orElse("-") + "/")) {

@@ -43,6 +43,7 @@ public final class Validation {
                 new SystemCheck(),
                 new MaintenanceCheck(),
                 new PoolCheck(),
+                new ContainerdSettingsCheck(),
                 new ImageCheck(),
                 new AccessCheck(),
                 new KubeadmCheck(),

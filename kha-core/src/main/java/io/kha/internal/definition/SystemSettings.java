@@ -2,6 +2,7 @@ package io.kha.internal.definition;
 
 import static io.kha.internal.definition.Scalars.SWITCH;
 
+import io.kha.ContainerdSettings;
 import io.kha.OperatingSystem;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -9,6 +10,30 @@ import java.util.List;
 /** The keys for the hosts' operating system. */
 final class SystemSettings {
     private static final Codec<List<String>> NAMES = new ListCodec<>(Scalars.TEXT);
+
+    private static final Section<ContainerdSettings, ContainerdSettings> CONTAINERD = Section.of(
+                    ContainerdSettings::asFound)
+            .optional(
+                    "root",
+                    "/data/containerd",
+                    "The folder of images and containers. Default: the host's, mostly /var/lib/containerd.",
+                    Scalars.TEXT,
+                    ContainerdSettings::root,
+                    ContainerdSettings::root)
+            .key(
+                    "runtimes",
+                    "{nvidia: /usr/bin/nvidia-container-runtime}",
+                    "Further runtimes by their names: the path of a program like runc, or the type of a shim.",
+                    new MapCodec<>(Scalars.TEXT, name -> name + ": /usr/bin/crun"),
+                    ContainerdSettings::runtimes,
+                    ContainerdSettings::runtimes)
+            .optional(
+                    "defaultRuntime",
+                    "runc",
+                    "The runtime of pods without a RuntimeClass. Default: the host's, mostly runc.",
+                    Scalars.TEXT,
+                    ContainerdSettings::defaultRuntime,
+                    ContainerdSettings::defaultRuntime);
 
     /** The keys that a pool has too. */
     static final Section<OperatingSystem, OperatingSystem> OF_POOL = Section.of(OperatingSystem::asFound)
@@ -60,7 +85,14 @@ final class SystemSettings {
                     "Ports that a running firewalld opens to all.",
                     NAMES,
                     OperatingSystem::ports,
-                    (system, names) -> system.ports(names.toArray(String[]::new)));
+                    (system, names) -> system.ports(names.toArray(String[]::new)))
+            .key(
+                    "containerd",
+                    "{root: /data/containerd}",
+                    "containerd's folder and further runtimes.",
+                    new SectionCodec<>(CONTAINERD),
+                    OperatingSystem::containerd,
+                    OperatingSystem::containerd);
 
     static final Section<OperatingSystem, OperatingSystem> SYSTEM = OF_POOL.key(
                     "repositories",

@@ -23,6 +23,7 @@ import io.kha.internal.recipe.host.OsPart;
 import io.kha.internal.recipe.identity.IdentityCheck;
 import io.kha.internal.recipe.network.BridgeCheck;
 import io.kha.internal.recipe.network.FlannelLeasesCheck;
+import io.kha.internal.recipe.node.ImagesCheck;
 import io.kha.internal.recipe.node.KubeletCheck;
 import io.kha.internal.recipe.node.SigningKeys;
 import io.kha.internal.recipe.restore.RestoreFinished;
@@ -54,6 +55,7 @@ public final class StandardChecks {
                 new EndpointReached(),
                 new BridgeCheck(),
                 new ContainerdCheck(),
+                new ImagesCheck(),
                 new KubeletCheck(),
                 new UnitsCheck(),
                 new ControllerManagerCheck(),

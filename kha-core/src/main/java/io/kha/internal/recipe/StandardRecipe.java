@@ -99,6 +99,7 @@ import io.kha.internal.recipe.network.FlannelNetworkStored;
 import io.kha.internal.recipe.network.NetworkFits;
 import io.kha.internal.recipe.network.RoutesRemoved;
 import io.kha.internal.recipe.node.ImagesLoaded;
+import io.kha.internal.recipe.node.ImagesPulled;
 import io.kha.internal.recipe.node.KubeletDriver;
 import io.kha.internal.recipe.node.KubeletFlags;
 import io.kha.internal.recipe.node.KubeletRuns;
@@ -125,6 +126,8 @@ import io.kha.internal.recipe.removal.NodesDeleted;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
+import io.kha.internal.recipe.runtime.ContainerdRestarted;
+import io.kha.internal.recipe.runtime.ContainerdSet;
 import io.kha.internal.recipe.runtime.DockerIpc;
 import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.recipe.runtime.MirrorsUsed;
@@ -299,7 +302,9 @@ public final class StandardRecipe {
         steps.on(Where::runtimes, new ImageMirrors());
         steps.on(DockerIpc::nodes, new DockerIpc());
         steps.on(ContainerdNeed::hosts, new ContainerdPlaced());
+        steps.on(ContainerdSet::hosts, new ContainerdSet());
         steps.on(Where::runtimes, new RuntimeReady());
+        steps.oneAtATime(ContainerdSet::hosts, new ContainerdRestarted());
         steps.oneAtATime(MirrorsUsed::hosts, new MirrorsUsed());
         steps.on(Where::runtimes, new RuntimeAccessSet(false));
         steps.oneAtATime(Where::runtimes, new RuntimeAccessSet(true));
@@ -333,7 +338,7 @@ public final class StandardRecipe {
         steps.on(KUBEADM_NODES, new KubeletRuns());
         var registered = steps.on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), NODES), new NodeRegistered());
         steps.on(Where.kubeadm(theApi), new MasterRoles()).after(registered);
-        return steps.on(Where::runtimes, new ImagesLoaded());
+        return Done.all(steps.on(Where::runtimes, new ImagesLoaded()), steps.on(Where::runtimes, new ImagesPulled(false)));
     }
 
     /** etcd is formed, gets its new members, and then its new certificates and settings. */
@@ -414,6 +419,7 @@ public final class StandardRecipe {
                 turn.oneAtATime(ServingCertificate::nodes, new ServingCertificateRead()));
         var runtime = turn.on(DrainingStep::hosts, Drains.RUNTIME).rolling(paced);
         var containerd = turn.on(DrainingStep::hosts, Drains.CONTAINERD).rolling(paced);
+        turn.on(KUBEADM_NODES, new ImagesPulled(true));
         var upgraded = turn.oneAtATime(Pending::upgradableMasters, new ControlPlaneUpgraded());
         var settings = Done.all(back, set,
                 turn.oneAtATime(KubeadmRenewed::masters, new KubeadmRenewed()),

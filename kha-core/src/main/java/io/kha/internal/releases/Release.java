@@ -157,6 +157,12 @@ public record Release(Version version) {
         return since(15) ? "kubeadm reset --skip-phases=remove-etcd-member" : "kubeadm reset";
     }
 
+    /** Whether kubeadm's images are on k8s.gcr.io. The last patches of 1.22 to 1.24 have moved to registry.k8s.io too. */
+    public boolean pullsFromGcr() {
+        int moved = Map.of(22, 17, 23, 15, 24, 9).getOrDefault(version().minor(), Integer.MAX_VALUE);
+        return !since(25) && version().patch() < moved;
+    }
+
     /** Whether kubeadm needs {@code crictl} on hosts with another runtime than Docker (kubernetes/kubeadm#3064). */
     public boolean needsCrictl() {
         return !since(31);

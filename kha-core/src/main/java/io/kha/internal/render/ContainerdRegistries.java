@@ -65,10 +65,15 @@ public final class ContainerdRegistries {
         return at < 0 || !configuration.endsWith(SETTING + "\n") ? configuration : configuration.substring(0, at);
     }
 
-    /** The name of the plugin for images, which depends on the format of the configuration. */
-    static String plugin(String configuration) {
+    /** The version of a configuration's format. */
+    public static int format(String configuration) {
         var version = VERSION.matcher(configuration);
-        int format = version.find() ? Integer.parseInt(version.group(1)) : configuration.isBlank() ? 2 : 1;
+        return version.find() ? Integer.parseInt(version.group(1)) : configuration.isBlank() ? 2 : 1;
+    }
+
+    /** The name of the plugin for images, which depends on the format of the configuration. */
+    public static String plugin(String configuration) {
+        int format = format(configuration);
         return format >= 3 ? "\"io.containerd.cri.v1.images\"" : format == 2 ? "\"io.containerd.grpc.v1.cri\"" : "cri";
     }
 

@@ -33,6 +33,15 @@ public final class Notes {
     /** Exists while containerd still has to read its configuration. */
     public static final String CONTAINERD_UNREAD = "/var/lib/kha/containerd-unread";
 
+    /** The same for its settings and drop-ins. */
+    public static final String CONTAINERD_RESTART = "/var/lib/kha/containerd-restart";
+
+    /** The images that are not known to be on the disk yet. A reset keeps images, and so this note. */
+    public static final String IMAGES_ARRIVING = "/var/lib/kha/images-arriving";
+
+    /** The images that the host has from the archives. */
+    public static final String PINNED_IMAGES = "/var/lib/kha/pinned-images";
+
     /** The versions and digests of containerd's programs and of runc, where kha has sent them. */
     public static final String CONTAINERD = "/var/lib/kha/containerd";
 

@@ -3,9 +3,13 @@ package io.kha.internal.recipe.host;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.NamedStep;
@@ -15,6 +19,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Engine;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -67,7 +72,19 @@ public final class HostFilesPlaced extends NamedStep {
         }
         return Decision.of(
                 "a file is missing or differs",
-                Lists.concat(restarts(changed, seen, fleet.cluster()), DefinedFiles.placed(seen, fleet, files)));
+                Lists.concat(
+                        restarts(changed, seen, fleet.cluster()),
+                        containerd(changed, seen, fleet.cluster()),
+                        DefinedFiles.placed(seen, fleet, files)));
+    }
+
+    private static List<Op> containerd(List<String> changed, Seen seen, Cluster cluster) {
+        return changed.stream().anyMatch(ContainerdConfig::isDropIn)
+                        && cluster.runtime().engine() == Engine.CONTAINERD
+                        && Where.isNode(cluster, seen.host())
+                        && seen.unit(cluster.runtime().unit()).isActive()
+                ? NeededOps.text(seen, Notes.CONTAINERD_RESTART, "")
+                : List.of();
     }
 
     /** Leaves the restarts to the steps that change settings. A unit from binaries needs no marker: it has the digests of its files. */

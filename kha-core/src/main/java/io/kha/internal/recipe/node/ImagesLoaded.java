@@ -1,6 +1,8 @@
 package io.kha.internal.recipe.node;
 
-import io.kha.Cluster;
+import io.kha.Downloads;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.NamedStep;
@@ -19,9 +21,9 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 
-/** Loads images that the runtime does not have, from the controller's archives. */
+/** Loads images that the runtime does not have from the controller's archives, and pins them, so that the kubelet does not delete them. */
 public final class ImagesLoaded extends NamedStep implements Reviewer {
     public ImagesLoaded() {
         super(StepId.IMAGES_LOADED, "images are preloaded");
@@ -29,21 +31,19 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
+        var notes = List.<Read<?>>of(Read.text(Notes.PINNED_IMAGES), ArrivingImages.NOTE, ArrivingImages.SINCE_BOOT);
         return scope.cluster().images().archives().isEmpty()
                         && scope.inventory().archives().isEmpty()
-                ? List.of()
-                : Lists.with(Machine.reads(scope.inventory()), images(scope.cluster()));
-    }
-
-    private static Read.Images images(Cluster cluster) {
-        return new Read.Images(cluster.runtime().engine());
+                ? notes
+                : Lists.concat(
+                        notes, Machine.reads(scope.inventory()), List.of(ArrivingImages.images(scope.cluster())));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        return fleet.inventory().archives().isEmpty()
-                ? Decision.satisfied()
-                : decide(seen, fleet, seen.get(images(fleet.cluster())).names(), "images are missing");
+        var whole =
+                fleet.inventory().archives().isEmpty() ? Set.<String>of() : ArrivingImages.whole(seen, fleet.cluster());
+        return decide(seen, fleet, whole, "images are missing");
     }
 
     /** A runtime that does not run yet may have no images. */
@@ -52,28 +52,62 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
         return decide(seen, fleet, Set.of(), "only missing images, which are known once the runtime runs");
     }
 
-    private static Decision decide(Seen seen, Fleet fleet, Set<String> there, String reason) {
+    private static Decision decide(Seen seen, Fleet fleet, Set<String> whole, String reason) {
         var cluster = fleet.cluster();
-
-        var present = there.stream().map(ImageNames::full).collect(Collectors.toSet());
-        var ops = new ArrayList<Op>();
-        for (var archive : Machine.files(seen, fleet.inventory()).archives()) {
+        if (fleet.inventory().archives().isEmpty()
+                && (!cluster.images().archives().isEmpty()
+                        || cluster.downloads().flatMap(Downloads::bundle).isPresent())) {
+            return Decision.satisfied(); // the job has not read the archives
+        }
+        var engine = cluster.runtime().engine();
+        var loads = new ArrayList<Op>();
+        var all = new TreeSet<String>();
+        var pinned = new TreeSet<String>();
+        var inventory = fleet.inventory();
+        for (var archive : (inventory.archives().isEmpty() ? inventory : Machine.files(seen, inventory)).archives()) {
             var needed = archive.images().stream()
                     .filter(name -> ImageNames.isNeeded(name, seen.host(), cluster))
-                    .anyMatch(name -> !present.contains(ImageNames.full(name)));
-            var pinned =
+                    .map(ImageNames::full)
+                    .toList();
+            all.addAll(archive.images());
+            pinned.addAll(needed);
+            if (whole.containsAll(needed)) {
+                continue;
+            }
+            var byDigest =
                     archive.images().stream().filter(name -> name.contains("@")).findFirst();
-            if (needed && pinned.isPresent() && cluster.runtime().engine() == Engine.DOCKER) {
+            if (byDigest.isPresent() && engine == Engine.DOCKER) {
                 return Decision.refused(
                         seen.host().name(),
-                        "Docker cannot load an image under a name with a digest: " + Shown.plain(pinned.get()),
+                        "Docker cannot load an image under a name with a digest: " + Shown.plain(byDigest.get()),
                         "name the image by its tag and create the archive again, or use containerd");
             }
-            if (needed) {
-                ops.add(new Op.LoadImages(cluster.runtime().engine(), archive.file(), archive.images()));
-            }
+            loads.add(new Op.LoadImages(engine, archive.file(), archive.images()));
         }
-        return Decision.of(reason, ops);
+        var note = pinned.isEmpty()
+                ? seen.get(Read.text(Notes.PINNED_IMAGES)).exists()
+                        ? List.<Op>of(new Op.Remove(Notes.PINNED_IMAGES))
+                        : List.<Op>of()
+                : NeededOps.text(seen, Notes.PINNED_IMAGES, String.join("\n", pinned) + "\n");
+        if (loads.isEmpty() && note.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var ops = new ArrayList<Op>();
+        boolean noted = ArrivingImages.areNoted(seen);
+        if (noted || !loads.isEmpty()) {
+            ops.add(ArrivingImages.expected(seen, cluster, all));
+            ops.addAll(loads);
+        }
+        // Docker keeps the layers of a load that did not end, and removes them only with an image that has them.
+        if (noted
+                && engine == Engine.DOCKER
+                && !seen.get(ArrivingImages.SINCE_BOOT).exists()) {
+            ops.addAll(List.copyOf(ops));
+        }
+        ops.add(ArrivingImages.arrived(cluster, pinned));
+        ops.addAll(note);
+        return Decision.change(
+                loads.isEmpty() ? "the host has not noted which images are from the archives" : reason, ops);
     }
 
     @Override

@@ -7,8 +7,11 @@ import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.DigestDropIn;
+import io.kha.internal.render.LoginFiles;
 import io.kha.internal.render.Templates;
+import io.kha.internal.render.TomlText;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
@@ -143,12 +146,28 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
         ops.addAll(shim.getOrDefault(false, List.of()));
         ops.addAll(unitFiles(seen, sent));
         ops.addAll(shim.getOrDefault(true, List.of()));
+        if (needsDrain(seen) && sent.hasFormat4()) {
+            ops.addAll(inFormat4(seen, fleet));
+        }
         ops.add(new Op.Unit(SERVICE, Op.Unit.Action.RELOAD));
         if (seen.unit(SERVICE).isActive()) {
             ops.addAll(NeededOps.unmasked(seen, SERVICE));
             ops.add(new Op.Unit(SERVICE, Op.Unit.Action.RESTART));
         }
         return ops;
+    }
+
+    /** {@link ContainerdSet} comes before a drain, when the node's containerd does not read that format yet. */
+    private static List<Op> inFormat4(Seen seen, Fleet fleet) {
+        var now = new TomlText(LoginFiles.without(seen.text(ContainerdConfig.PATH)));
+        var wanted = ContainerdFile.wanted(now.text(), seen, fleet, true).orElse(now);
+        if (ContainerdConfig.driver(now.text()).isEmpty() || wanted.saysTheSameAs(now)) {
+            return List.of();
+        }
+        var access = RuntimeAccess.of(fleet.cluster());
+        return Lists.concat(
+                access.configuration(seen, wanted.text()),
+                List.of(ContainerdRestarted.restart(access.foretold(wanted.text()))));
     }
 
     private static boolean writesShim(Op op) {

@@ -166,7 +166,7 @@ public final class RuntimeCheck {
                 : seen.get(CONTAINERD).out();
     }
 
-    private static boolean isAbsent(Seen seen) {
+    static boolean isAbsent(Seen seen) {
         return seen.get(CONTAINERD).exit() == CommandAnswer.NO_PROGRAM;
     }
 

@@ -219,8 +219,7 @@ public final class RuntimeReady extends NamedStep {
         }
         var ops = new ArrayList<Op>();
         if (unconfigured) {
-            var archived = fleet.inventory().archives().stream().flatMap(archive -> archive.images().stream());
-            var text = ContainerdConfig.text(usesSystemdDriver(fleet), fleet.cluster(), archived);
+            var text = ContainerdFile.first(usesSystemdDriver(fleet), seen, fleet);
             ops.add(NeededOps.written(ContainerdConfig.PATH, "0644", Content.of(text)));
         }
         if (!unit.exists() && runtime.engine() == Engine.DOCKER) {

@@ -52,6 +52,12 @@ record SentPrograms(Map<String, Sent> byPath) {
         return isAsSent(main, seen) ? noted : project.told(seen).or(() -> noted);
     }
 
+    /** Whether the noted containerd reads a configuration of format 4. */
+    boolean hasFormat4() {
+        var sent = byPath.get(RuntimeProject.CONTAINERD.paths().get(0));
+        return sent != null && sent.version().atLeast(2, 3);
+    }
+
     /** The programs of a project that the host does not have as kha has sent them, or was never sent. */
     List<String> differing(RuntimeProject project, Seen seen) {
         return project.paths().stream().filter(path -> !isAsSent(path, seen)).toList();

@@ -4,11 +4,11 @@ import io.kha.ContainerRuntime;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.runtime.ContainerdFile;
 import io.kha.internal.recipe.runtime.DockerLogins;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -40,8 +40,7 @@ public final class MovedToContainerd extends DrainingStep {
             return List.of(); // the definition went back after a failed drain
         }
         var systemd = CommandOutput.of(seen, RuntimeReady.DOCKER_DRIVER).strip().equals("systemd");
-        var archived = fleet.inventory().archives().stream().flatMap(archive -> archive.images().stream());
-        var configuration = ContainerdConfig.text(systemd, cluster, archived);
+        var configuration = ContainerdFile.first(systemd, seen, fleet);
         var access = RuntimeAccess.of(cluster);
         var ops = new ArrayList<>(access.configuration(seen, configuration));
         ops.addAll(access.proxyFiles(seen));

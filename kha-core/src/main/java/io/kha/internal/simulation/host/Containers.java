@@ -24,6 +24,8 @@ public final class Containers {
     private final Units units;
     private final Changes changes;
     private final Map<Engine, Set<String>> images = new EnumMap<>(Engine.class);
+    private final Set<String> unflushed = new TreeSet<>();
+    private final Set<String> broken = new TreeSet<>();
     private final TreeMap<String, Box> boxes = new TreeMap<>();
 
     Containers(SimulatedHost host, Units units, Changes changes) {
@@ -57,6 +59,24 @@ public final class Containers {
 
     public void removeImage(Engine engine, String name) {
         held(engine).remove(name);
+        unflushed.remove(name);
+        broken.remove(name);
+    }
+
+    /** Adds an image whose layers are not on the disk yet. Those of an image that is there are not unpacked again. */
+    public void unpack(Engine engine, String name) {
+        if (held(engine).add(name)) {
+            unflushed.add(name);
+        }
+    }
+
+    public void flush() {
+        unflushed.clear();
+    }
+
+    /** The images that the runtime takes for whole, although a power cut has lost their layers. */
+    public Set<String> broken() {
+        return Set.copyOf(broken);
     }
 
     public ContainerState state(String name) {
@@ -144,6 +164,8 @@ public final class Containers {
     }
 
     void powerLost() {
+        broken.addAll(unflushed);
+        unflushed.clear();
         boxes.values().stream().filter(Box::up).forEach(b -> daemon(b.spec()).stopped(host, launch(b.spec())));
     }
 

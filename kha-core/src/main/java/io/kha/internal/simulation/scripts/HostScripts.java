@@ -68,6 +68,11 @@ final class HostScripts implements Program {
                 HostParts.of(host).units.restart("kubelet.service", false);
             }
             case "restart-running" -> restartRunning(host, arguments.get(0));
+            case "restart-containerd" -> restartRunning(host, "containerd.service");
+            case "images-expected" ->
+                new ImageScripts(host, arguments.get(0)).expect(arguments.subList(1, arguments.size()));
+            case "images-arrived" -> new ImageScripts(host, arguments.get(0)).arrived();
+            case "pull-image" -> new ImageScripts(host, arguments.get(2)).pull(arguments);
             case "kubeconfig" -> UnitPrograms.kubeconfig(host, arguments);
             case "request" -> Openssl.request(host, arguments);
             case "docker-bridge" -> FlannelDaemon.bridge(host);

@@ -115,7 +115,7 @@ record Operations(SimulatedFleet fleet) {
         if (!containers.answers(op.engine())) {
             throw new OpFailure(1, "the container runtime does not answer");
         }
-        op.names().forEach(name -> containers.addImage(op.engine(), name));
+        op.names().forEach(name -> containers.unpack(op.engine(), name));
     }
 
     private static byte[] bytes(@Nullable Content content) {

@@ -1,0 +1,120 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.Cluster;
+import io.kha.ContainerdSettings;
+import io.kha.Host;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.TomlText;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Writes {@link ContainerdFile}'s settings into a configuration that exists. It comes before containerd is started, so that it can mend one
+ * with which containerd fails. A new host's containerd is restarted at once, and a node's by {@link ContainerdRestarted}.
+ */
+public final class ContainerdSet extends NamedStep implements MaintenanceStep {
+    private static final String PATH = ContainerdConfig.PATH;
+
+    public ContainerdSet() {
+        super(StepId.RUNTIME_SETTINGS, "containerd's configuration has kha's and the definition's settings");
+    }
+
+    public static List<Host> hosts(Cluster cluster) {
+        return cluster.runtime().engine() == Engine.CONTAINERD ? Where.nodes(cluster) : List.of();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.with(
+                Roles.reads(),
+                Read.text(PATH),
+                new Read.Unit(ContainerdNeed.SERVICE),
+                ContainerdRestarted.DUE,
+                DefinedFiles.NOTE);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var now = new TomlText(seen.text(PATH));
+        boolean isNode = seen.get(Roles.KUBELET).exists();
+        boolean moves = Pending.moveToContainerd(seen, cluster);
+        boolean getsFirst = moves || RuntimeReady.hasNoConfiguration(seen, cluster);
+        var edited = getsFirst
+                ? Optional.of(new TomlText(ContainerdFile.first(true, seen, fleet)))
+                : ContainerdFile.wanted(now.text(), seen, fleet, ContainerdFile.takesFormat4(seen, cluster))
+                        .filter(any -> ImageMirrors.notRegular(seen, PATH).isEmpty());
+        var settings = ContainerdFile.settings(seen, cluster);
+        if (edited.isEmpty()
+                && !(settings.equals(ContainerdSettings.asFound())
+                        && DropIns.of(cluster).isEmpty())) {
+            return ImageMirrors.notRegular(seen, PATH).orElseGet(() -> notEditable(seen));
+        }
+        var wanted = edited.orElse(now);
+        boolean otherRoot = !ContainerdFile.root(wanted).equals(ContainerdFile.root(now));
+        if (isNode && otherRoot && (!moves || settings.root().isPresent())) {
+            return otherRoot(seen, fleet, ContainerdFile.root(now), ContainerdFile.root(wanted));
+        }
+        var refusal = DropIns.refusal(seen, cluster, wanted);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        var ops = new ArrayList<Op>();
+        DropIns.dropped(seen, cluster).forEach(path -> ops.add(new Op.Remove(path)));
+        if (!getsFirst && !wanted.saysTheSameAs(now)) {
+            ops.add(NeededOps.rewritten(seen, PATH, wanted.text()));
+        }
+        boolean due = seen.get(ContainerdRestarted.DUE).exists();
+        if (!due && !ops.isEmpty() && seen.unit(ContainerdNeed.SERVICE).isActive()) {
+            ops.addAll(0, NeededOps.text(seen, Notes.CONTAINERD_RESTART, ""));
+            due = true;
+        }
+        if (due && !isNode) {
+            // Another folder has other images.
+            ops.addAll(ContainerdRestarted.ops(
+                    otherRoot || settings.root().isPresent()
+                            ? Map.of(new Read.Images(Engine.CONTAINERD), Op.Unsettled.UNSETTLED)
+                            : Map.of()));
+        }
+        return Decision.of("settings are missing or differ", ops);
+    }
+
+    private static Decision notEditable(Seen seen) {
+        return Decision.refused(
+                seen.host().name(),
+                "kha cannot add the definition's settings to " + PATH
+                        + ", which has inline tables, dotted keys or strings of several lines",
+                "write the file with a header for each table, as `containerd config default` does");
+    }
+
+    private static Decision otherRoot(Seen seen, Fleet fleet, String has, String wanted) {
+        return Decision.refused(
+                seen.host().name(),
+                "containerd has the node's images and containers in " + has + ", and would lose them with the folder "
+                        + wanted,
+                "set system.containerd.root to " + has
+                        + " for this host's pool; or let the host join anew: a worker after "
+                        + Remedy.RESET_HOSTS.in(fleet) + ", a master after an apply that has it in "
+                        + Remedy.LEAVING.in(fleet));
+    }
+}

@@ -1,0 +1,95 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.ContainerdRegistries;
+import io.kha.internal.render.TomlText;
+import io.kha.step.Decision;
+import io.kha.step.Seen;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** containerd's drop-ins among the definition's files. */
+final class DropIns {
+    static final String FILES = ContainerdConfig.DROP_INS + "*.toml";
+    private static final Pattern CRI = Pattern.compile("(?m)^\\s*\\[\\s*plugins\\s*\\.[^]]*\\bcri\\b");
+
+    private DropIns() {}
+
+    /** Their texts by their paths. */
+    static Map<String, String> of(Cluster cluster) {
+        var texts = new TreeMap<String, String>();
+        cluster.system().files().forEach((path, file) -> {
+            if (ContainerdConfig.isDropIn(path)) {
+                texts.put(path, new String(file.content().inline(), StandardCharsets.UTF_8));
+            }
+        });
+        return texts;
+    }
+
+    static boolean areImported(TomlText main) {
+        return main.text().lines().anyMatch(line -> line.matches("[^#]*conf\\.d/\\*\\.toml.*"));
+    }
+
+    /** Those of earlier definitions that the host still has. */
+    static List<String> dropped(Seen seen, Cluster cluster) {
+        return DefinedFiles.noted(seen).stream()
+                .filter(path -> ContainerdConfig.isDropIn(path)
+                        && !cluster.system().files().containsKey(path)
+                        && seen.file(path).exists())
+                .toList();
+    }
+
+    /** Refuses drop-ins with which containerd would not start, or would lose settings of the main file. */
+    static Optional<Decision> refusal(Seen seen, Cluster cluster, TomlText main) {
+        if (areImported(main.givenBack())) {
+            return Optional.empty(); // the host's own arrangement
+        }
+        int format = ContainerdRegistries.format(main.text());
+        for (var each : of(cluster).entrySet()) {
+            var path = each.getKey();
+            if (ContainerdRegistries.format(each.getValue()) > Math.max(format, 2)) {
+                return refused(
+                        seen,
+                        path + " has a later format than " + ContainerdConfig.PATH
+                                + ", so containerd would not start or would ignore settings",
+                        "write the drop-in with version = " + Math.max(format, 2)
+                                + " and that format's names of plugins");
+            }
+            if (new TomlText(each.getValue()).value("root").isPresent()) {
+                return refused(
+                        seen,
+                        path + " sets containerd's folder, and a change of it would lose the node's pods",
+                        "set the folder in system.containerd.root");
+            }
+            if (CRI.matcher(each.getValue()).find() && isVersion1(seen, cluster)) {
+                return refused(
+                        seen,
+                        "containerd 1 would replace all its settings for Kubernetes by those in " + path,
+                        "install containerd 2 on the host, or set runtimes in system.containerd and remove the file");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isVersion1(Seen seen, Cluster cluster) {
+        if (ContainerdNeed.isFromKha(seen, cluster)) {
+            return RuntimeProject.CONTAINERD.wanted(cluster).major() < 2 && !RuntimeCheck.isVersion2(seen);
+        }
+        return RuntimeCheck.isAbsent(seen)
+                ? !Distribution.of(seen).hasContainerd2()
+                        && !Distribution.of(seen).isRedHat()
+                : seen.get(RuntimeCheck.CONTAINERD).out().contains("io.containerd.grpc.v1.cri")
+                        && !RuntimeCheck.isVersion2(seen);
+    }
+
+    private static Optional<Decision> refused(Seen seen, String what, String remedy) {
+        return Optional.of(Decision.refused(seen.host().name(), what, remedy));
+    }
+}

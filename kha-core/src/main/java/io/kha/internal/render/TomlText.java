@@ -1,0 +1,146 @@
+package io.kha.internal.render;
+
+import io.kha.internal.util.Lists;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A file of TOML that may be somebody else's, edited by lines. A changed line ends in a comment with what it was, so that the file can be given
+ * back. Names are written as in TOML, such as {@code plugins."a.b".key}. Immutable.
+ */
+public record TomlText(String text) {
+    private static final String ADDED = " # kha";
+    private static final String WAS = " # kha, was: ";
+    private static final Pattern PART = Pattern.compile("[\\w-]++|\"[^\"]*+\"|'[^']*+'");
+    private static final String NAME = "((?:" + PART + ")(?:\\s*+\\.\\s*+(?:" + PART + ")){0,20})";
+    private static final Pattern TABLE = Pattern.compile("\\s*\\[\\[?\\s*" + NAME + "\\s*]]?\\s*(#.*)?");
+    private static final Pattern KEY =
+            Pattern.compile("(\\s*" + NAME + "\\s*=\\s*)((?:[^#\"']++|\"[^\"]*+\"|'[^']*+')*+).*");
+
+    /** A table's header has no key. */
+    private record Line(int number, List<String> table, List<String> key, String head, String value) {
+        List<String> path() {
+            return Lists.concat(table, key);
+        }
+    }
+
+    private static List<String> path(String name) {
+        return PART.matcher(name)
+                .results()
+                .map(part -> part.group().replaceAll("^[\"']|[\"']$", ""))
+                .toList();
+    }
+
+    private List<Line> parsed() {
+        var all = new ArrayList<Line>();
+        var table = List.<String>of();
+        var lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            var header = TABLE.matcher(lines.get(i));
+            var key = KEY.matcher(lines.get(i));
+            if (header.matches()) {
+                table = path(header.group(1));
+                all.add(new Line(i, table, List.of(), "", ""));
+            } else if (key.matches()) {
+                all.add(new Line(
+                        i, table, path(key.group(2)), key.group(1), key.group(3).strip()));
+            }
+        }
+        return all;
+    }
+
+    private Optional<Line> find(List<String> path) {
+        return parsed().stream().filter(line -> line.path().equals(path)).findFirst();
+    }
+
+    /** A key's value as it is written, with double quotes; of an array over several lines, the first line. */
+    public Optional<String> value(String name) {
+        return find(path(name)).map(line -> line.value().replace('\'', '"'));
+    }
+
+    /** Whether two files have the same values, wherever their lines are. */
+    public boolean saysTheSameAs(TomlText other) {
+        return values().equals(other.values());
+    }
+
+    private Map<List<String>, String> values() {
+        var values = new HashMap<List<String>, String>();
+        parsed().forEach(line -> values.put(line.path(), line.value()));
+        return values;
+    }
+
+    /** Returns the file with this value. Empty if its table is written inline or by dotted keys, or if a string has several lines. */
+    public Optional<TomlText> with(String table, String key, String value) {
+        return edited(table, key, value, true);
+    }
+
+    /** The same for a value that stays when the file is given back. */
+    public Optional<TomlText> keeping(String table, String key, String value) {
+        return edited(table, key, value, false);
+    }
+
+    private Optional<TomlText> edited(String name, String key, String value, boolean noted) {
+        if (value(name + "." + key).filter(value::equals).isPresent()) {
+            return Optional.of(this);
+        }
+        var table = path(name);
+        var lines = new ArrayList<>(text.lines().toList());
+        var there = find(Lists.with(table, key));
+        var mark = noted ? ADDED : "";
+        if (text.contains("\"\"\"") || text.contains("'''") || (there.isEmpty() && hasNoHeader(table))) {
+            return Optional.empty();
+        } else if (there.isPresent()) {
+            var old = lines.get(there.get().number());
+            lines.set(there.get().number(), there.get().head() + value + (noted ? WAS + old.stripLeading() : ""));
+        } else if (table.isEmpty()) {
+            lines.add(find(List.of("version")).map(line -> line.number() + 1).orElse(0), key + " = " + value + mark);
+        } else {
+            var header = find(table);
+            if (header.isEmpty()) {
+                lines.add("[" + name + "]" + mark);
+            }
+            lines.add(header.map(line -> line.number() + 1).orElse(lines.size()), "  " + key + " = " + value + mark);
+        }
+        return Optional.of(of(lines));
+    }
+
+    /** Whether a key above the table defines it, so that a header would define it twice. */
+    private boolean hasNoHeader(List<String> table) {
+        return parsed().stream()
+                .filter(line -> !line.key().isEmpty() && line.table().size() < table.size())
+                .map(Line::path)
+                .anyMatch(path -> {
+                    int common = Math.min(path.size(), table.size());
+                    return path.subList(0, common).equals(table.subList(0, common));
+                });
+    }
+
+    /** Returns the file without what {@link #with} has changed. A header stays if others have put keys below it. */
+    public TomlText givenBack() {
+        var lines = new ArrayList<>(text.lines().toList());
+        var parsed = parsed();
+        boolean keysBelow = false;
+        for (int i = parsed.size() - 1; i >= 0; i--) {
+            int number = parsed.get(i).number();
+            var line = lines.get(number);
+            boolean header = parsed.get(i).key().isEmpty();
+            if (line.contains(WAS)) {
+                var indent =
+                        line.substring(0, line.length() - line.stripLeading().length());
+                lines.set(number, indent + line.substring(line.indexOf(WAS) + WAS.length()));
+            } else if (line.endsWith(ADDED) && !(header && keysBelow)) {
+                lines.remove(number);
+            }
+            keysBelow = !header && (keysBelow || line.contains(WAS) || !line.endsWith(ADDED));
+        }
+        return of(lines);
+    }
+
+    private static TomlText of(List<String> lines) {
+        return new TomlText(lines.isEmpty() ? "" : String.join("\n", lines) + "\n");
+    }
+}

@@ -1,0 +1,6 @@
+# plan: note the images that come next, and remove those that an interrupted run has left
+# shellcheck disable=SC2034 # for images.sh
+runtime=$1
+shift
+discard
+expect "$@"

@@ -1,0 +1,169 @@
+package io.kha.testing;
+
+import static io.kha.testing.ImagesTest.MASTER;
+import static io.kha.testing.ImagesTest.SMALL;
+import static io.kha.testing.ImagesTest.WORKER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.ConfigFile;
+import io.kha.ContainerdSettings;
+import io.kha.InvalidClusterException;
+import io.kha.Pool;
+import io.kha.Secret;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.TomlText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** kha's and the definition's settings in containerd's configuration, and its drop-ins. */
+class ContainerdSettingsTest {
+    private static final String CRI = "plugins.\"io.containerd.grpc.v1.cri\".";
+    private static final String DROP_IN = "/etc/containerd/conf.d/own.toml";
+    private static final String OWN = """
+            version = 3
+            root = '/var/lib/containerd'
+            imports = [
+              '/etc/other.toml']
+            [plugins]
+              [plugins.'io.containerd.cri.v1.images']
+                image_pull_with_sync_fs = false
+                [plugins.'io.containerd.cri.v1.images'.pinned_images]
+                  sandbox = 'registry.k8s.io/pause:3.10'
+            """;
+
+    private static Cluster with(UnaryOperator<ContainerdSettings> change) {
+        return SMALL.with(c -> c.system(s -> s.containerd(change)));
+    }
+
+    private static Cluster withDropIn(String text) {
+        return SMALL.with(c -> c.system(s -> s.file(DROP_IN, ConfigFile.text(text))));
+    }
+
+    private static TomlText file(Lab lab, String host) {
+        return new TomlText(lab.fleet.host(host).text(ContainerdConfig.PATH));
+    }
+
+    /** Applies a definition, and returns the steps of its plan on the worker. */
+    private static List<String> change(Lab lab, Cluster wanted) {
+        var next = new Lab(wanted, lab.fleet);
+        var steps = next.plan().steps().stream()
+                .filter(step -> step.host().equals(WORKER))
+                .map(step -> step.id())
+                .toList();
+        next.apply().orThrow();
+        next.isDone();
+        return steps;
+    }
+
+    private static void refused(Lab lab, Cluster wanted, String words) {
+        var errors = new Lab(wanted, lab.fleet).plan().errors();
+        assertTrue(errors.toString().contains(words), errors::toString);
+    }
+
+    @Test
+    void aNewHostFlushesItsPullsAndHasKubeadmsSandbox() {
+        var file = file(Lab.built(SMALL), WORKER);
+        assertEquals(Optional.of("true"), file.value(CRI + "image_pull_with_sync_fs"));
+        assertEquals(Optional.of("\"registry.k8s.io/pause:3.10.1\""), file.value(CRI + "sandbox_image"));
+        assertEquals(Optional.of("[\"/etc/containerd/conf.d/*.toml\"]"), file.value("imports"));
+    }
+
+    @Test
+    void aNodeOfAnEarlierReleaseIsMendedByARestartOfContainerdAlone() {
+        var lab = Lab.built(SMALL);
+        var earlier = file(lab, WORKER).givenBack().text().replaceFirst(".*\n  sandbox_image.*\n", "");
+        lab.fleet.host(WORKER).write(ContainerdConfig.PATH, earlier);
+        assertEquals(List.of("runtime/settings", "runtime/settings-used"), change(lab, SMALL));
+        assertEquals(Optional.of("true"), file(lab, WORKER).value(CRI + "image_pull_with_sync_fs"));
+        assertEquals(earlier, file(lab, WORKER).givenBack().text());
+    }
+
+    @Test
+    void theHostsOwnFileIsEditedByLines() {
+        var wanted = withDropIn("version = 3\n").with(c -> c.system(s -> s.containerd(d -> d.root("/data/containerd")))
+                .images(i -> i.mirror("registry.k8s.io", "https://mirror.example.org")));
+        var lab = new Lab(wanted);
+        for (var host : lab.fleet.hosts()) {
+            host.write(ContainerdConfig.PATH, OWN);
+            host.install("containerd", "*");
+            host.start("containerd.service");
+        }
+        change(lab, wanted);
+        var file = file(lab, WORKER);
+        var images = "plugins.\"io.containerd.cri.v1.images\".";
+        assertEquals(Optional.of("true"), file.value(images + "image_pull_with_sync_fs"));
+        assertEquals(Optional.of("\"registry.k8s.io/pause:3.10.1\""), file.value(images + "pinned_images.sandbox"));
+        assertEquals(Optional.of("\"/data/containerd\""), file.value("root"));
+        assertEquals(Optional.of("[\"/etc/containerd/conf.d/*.toml\","), file.value("imports"));
+        refused(lab, SMALL, "would lose them with the folder /var/lib/containerd");
+    }
+
+    @Test
+    void aPoolGetsItsRuntimes_andLosesThemAgain() {
+        var lab = Lab.built(SMALL);
+        var logins = SMALL.with(c -> c.images(i -> i.login("r.example.org", "kha", Secret.of("the-password"))));
+        change(lab, logins);
+        var before = file(lab, WORKER);
+        var runtimes = Map.of("nvidia", "/usr/bin/nvidia-container-runtime", "gvisor", "io.containerd.runsc.v1");
+        var gpu = logins.with(c -> c.pools(Pool.named("gpu")
+                .hosts("10.0.0.11")
+                .system(s -> s.containerd(d -> d.runtimes(runtimes).defaultRuntime("nvidia")))));
+        assertFalse(new Lab(gpu, lab.fleet).plan().diff().contains("a2hhOnRoZS1wYXNzd29yZA"));
+        change(lab, gpu);
+        var file = file(lab, WORKER);
+        assertEquals(Optional.of("true"), file.value(CRI + "containerd.runtimes.nvidia.options.SystemdCgroup"));
+        assertEquals(
+                Optional.of("\"io.containerd.runsc.v1\""), file.value(CRI + "containerd.runtimes.gvisor.runtime_type"));
+        assertEquals(Optional.of("\"nvidia\""), file.value(CRI + "containerd.default_runtime_name"));
+        assertFalse(file(lab, MASTER).text().contains("nvidia"));
+
+        change(lab, logins);
+        assertEquals(before, file(lab, WORKER));
+    }
+
+    @Test
+    void aDropInThatComesChangesOrGoesRestartsContainerd() {
+        var lab = Lab.built(SMALL);
+        for (var wanted : List.of(withDropIn("version = 2\n"), withDropIn("version = 2\noom_score = -1\n"), SMALL)) {
+            assertTrue(change(lab, wanted).contains("runtime/settings-used"));
+        }
+        assertFalse(lab.fleet.host(WORKER).file(DROP_IN).exists());
+    }
+
+    @Test
+    void whatWouldBreakANodeIsRefused() {
+        var lab = Lab.built(SMALL);
+        refused(lab, with(d -> d.root("/data/containerd")), "would lose them with the folder /data/containerd");
+        refused(lab, withDropIn("version = 2\nroot = '/data'\n"), "system.containerd.root");
+        refused(lab, withDropIn("version = 3\n"), "has a later format");
+        lab.fleet.host(WORKER).write("/usr/bin/containerd", "containerd 1.7.24");
+        refused(lab, withDropIn("version = 2\n[" + CRI + "containerd]\n"), "containerd 1 would replace");
+        lab.fleet.host(WORKER).write(ContainerdConfig.PATH, "version = 2\nplugins = {}\n");
+        refused(lab, with(d -> d.defaultRuntime("runc")), "inline tables");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "data, a, /a, a, is not the path of a folder",
+        "/da\"ta, a, /a, a, is not the path of a folder",
+        "/run/containerd, a, /a, a, cannot keep its data",
+        "/data, runc, /a, runc, cannot be the name",
+        "/data, a, crun, a, is neither the path",
+        "/data, a, /a, b, is not among the runtimes"
+    })
+    void badSettingsAreNamed(String root, String name, String what, String usual, String words) {
+        var thrown = assertThrows(
+                InvalidClusterException.class,
+                () -> with(d -> d.root(root).runtimes(Map.of(name, what)).defaultRuntime(usual)));
+        assertTrue(thrown.getMessage().contains(words), thrown::getMessage);
+    }
+}

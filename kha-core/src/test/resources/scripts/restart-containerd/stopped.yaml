@@ -1,0 +1,3 @@
+use: running
+answers: {systemctl show *: echo ActiveState=inactive}
+calls: [systemctl show *]
