@@ -4,6 +4,7 @@ import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -74,6 +75,20 @@ public final class Kubeadm {
     public Kubeadm certSans(String... sans) {
         Objects.requireNonNull(sans, "certSans");
         return with(v -> v.certSans = Given.names("certSans", Arrays.asList(sans)));
+    }
+
+    /**
+     * For slow hosts: sets how long kubeadm waits for each thing, such as the kubelet or the control plane, from 5 to 30 minutes. kha's own
+     * limit for a run of kubeadm follows. It counts for the next run, and changes nothing on nodes that exist. Needs Kubernetes 1.13, and
+     * for upgrades 1.31.
+     */
+    public Kubeadm timeout(Duration timeout) {
+        return with(v -> v.timeout = Optional.of(Objects.requireNonNull(timeout, "timeout")));
+    }
+
+    /** How long kubeadm waits for each thing. The default is empty: kubeadm's own limits, such as 4 minutes for the control plane. */
+    public Optional<Duration> timeout() {
+        return values.timeout;
     }
 
     /** Sets the port on which the apiserver listens on every master. */

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.util.Copyable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ final class KubeadmValues extends Copyable<KubeadmValues> {
     List<String> ignorePreflight = List.of();
     List<String> certSans = List.of();
     int bindPort = 6443;
+    Optional<Duration> timeout = Optional.empty();
     String certificatesDir = "";
     Map<Kubeadm.Component, Map<String, String>> extraArgs = Map.of();
     Map<Kubeadm.Component, List<Kubeadm.Volume>> extraVolumes = Map.of();
@@ -31,6 +33,7 @@ final class KubeadmValues extends Copyable<KubeadmValues> {
                 ignorePreflight,
                 certSans,
                 bindPort,
+                timeout,
                 certificatesDir,
                 extraArgs,
                 extraVolumes,

@@ -35,7 +35,7 @@ public final class Progress {
 
     /**
      * Returns a listener that prints lines to a stream: every finished step, operations that take more than a second, uploads every 100
-     * MB, downloads, and failures. Control characters are escaped.
+     * MB, downloads, and failures. A failure's output of more than three lines is left to the {@link Outcome}. Control characters are escaped.
      */
     public static Consumer<Event> to(PrintStream out) {
         return new Lines(out);

@@ -17,6 +17,7 @@ import io.kha.testing.SimulatedHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -68,7 +69,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
         record("bring-up from files", planWith(c -> c.workers(List.of())
                 .etcd(Etcd.stacked())
                 .programs(Programs.folder(folder.resolve("programs")))
-                .kubeadm(k -> k.certificatesDir("/etc/kubernetes/ssl"))
+                .kubeadm(k -> k.certificatesDir("/etc/kubernetes/ssl").timeout(Duration.ofMinutes(15)))
                 .images(i -> i.archives(images).login("registry.example.org", "ops", Secret.of("password")))
                 .system(s -> s.selinuxPermissive().proxy(HttpProxy.at("http://proxy.example.org:3128")))));
     }

@@ -9,6 +9,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +23,22 @@ final class KubeadmCheck implements Check {
 
     private static final Pattern PREFLIGHT = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
     private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@-]{0,127}");
+
+    /** Less would lower limits of kubeadm's, and the certificate with which a host joins may not live longer. */
+    private static void timeout(Duration timeout, Draft draft, Findings findings) {
+        var where = "kubeadm.timeout";
+        if (timeout.compareTo(Duration.ofMinutes(5)) < 0 || timeout.compareTo(Duration.ofMinutes(30)) > 0) {
+            findings.error(
+                    where,
+                    "kubeadm cannot wait " + timeout.toSeconds() + " seconds",
+                    "give a time from 5 to 30 minutes");
+        }
+        if (draft.binaries() != null) {
+            findings.error(where, "a cluster from binaries runs no kubeadm", "remove the setting");
+        } else if (draft.version().filter(v -> !new Release(v).hasTimeouts()).isPresent()) {
+            findings.error(where, "the limits of kubeadm are fixed before Kubernetes 1.13", "remove the setting");
+        }
+    }
 
     @Override
     public void check(Draft draft, Findings findings) {
@@ -55,6 +72,7 @@ final class KubeadmCheck implements Check {
                         "write the name as `id -un` prints it on the host");
             }
         }
+        kubeadm.timeout().ifPresent(timeout -> timeout(timeout, draft, findings));
         findings.port("kubeadm.bindPort", kubeadm.bindPort());
         kubeadm.certificatesDir().ifPresent(folder -> certificatesDir(folder, draft, findings));
         for (var component : Kubeadm.Component.values()) {

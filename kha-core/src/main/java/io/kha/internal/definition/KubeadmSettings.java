@@ -44,6 +44,13 @@ final class KubeadmSettings {
                     Kubeadm::bindPort,
                     Kubeadm::bindPort)
             .optional(
+                    "timeout",
+                    "15m",
+                    "For slow hosts: how long kubeadm waits for each thing, such as the control plane. From 5m to 30m.",
+                    Scalars.TIME_SPAN,
+                    Kubeadm::timeout,
+                    Kubeadm::timeout)
+            .optional(
                     "certificatesDir",
                     "/etc/kubernetes/ssl",
                     "Another folder for kubeadm's certificates, to which /etc/kubernetes/pki is a link then.",

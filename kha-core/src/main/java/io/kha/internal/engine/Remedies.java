@@ -25,6 +25,10 @@ public final class Remedies {
     private static final Pattern GAVE_UP =
             Pattern.compile("is not healthy after|timed out waiting for|did not change after");
 
+    /** What programs log whose work takes too long. A connection that is not even accepted is the network's doing. */
+    private static final Pattern TOO_SLOW = Pattern.compile(
+            "(?im)^(?!.*dial tcp).*(deadline exceeded|timed out|(handshake|handler) timeout|Client\\.Timeout|failed to reserve)");
+
     private Remedies() {}
 
     /** What to do about a missing answer. */
@@ -93,6 +97,14 @@ public final class Remedies {
         }
         var unknown = "kha found no cause: look for it in the host's logs, which " + Remedy.DIAGNOSE.in(wording)
                 + " collects";
+        if ((result.exit() == 137 || GAVE_UP.matcher(said).find())
+                && TOO_SLOW.matcher(cause.text()).find()) {
+            return "no program has failed, but their logs show timeouts, so the host may be too slow or overloaded: give it more CPU,"
+                    + " memory or a faster disk"
+                    + (op instanceof Op.Exec exec && exec.argv().contains("kubeadm")
+                            ? ", or let kubeadm wait longer, as by " + Remedy.KUBEADM_TIMEOUT.in(wording)
+                            : "");
+        }
         if (result.exit() == 137) {
             return "the command was stopped after " + op.timeout().toSeconds() + " s, and " + unknown;
         }

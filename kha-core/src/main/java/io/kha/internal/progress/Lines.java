@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** Prints events as lines, with the time since this listener was created. */
 public final class Lines implements Consumer<Event> {
     private static final long UPLOAD = 100_000_000;
+    private static final int FEW_LINES = 3;
     private static final Duration LONG = Duration.ofSeconds(1);
 
     private final PrintStream out;
@@ -32,7 +33,15 @@ public final class Lines implements Consumer<Event> {
 
     /** Returns an event as text, with control characters escaped. */
     static String line(Duration at, Event event) {
-        return clock(at) + " " + Shown.lines(event.toString());
+        var shown = event instanceof Event.Failed f ? new Event.Failed(f.host(), f.step(), brief(f)) : event;
+        return clock(at) + " " + Shown.lines(shown.toString());
+    }
+
+    /** The outcome has a failure's whole output, and callers print that. */
+    static String brief(Event.Failed failed) {
+        return failed.what().strip().lines().count() > FEW_LINES
+                ? "the result of the run has the output"
+                : failed.what();
     }
 
     /** Returns a time as minutes and seconds. */

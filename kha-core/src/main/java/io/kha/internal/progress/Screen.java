@@ -195,7 +195,7 @@ public final class Screen implements Consumer<Event> {
             draw(CUT + start(event) + Shown.visible(p.step()) + ": " + title + CLEAR_RIGHT + WRAP + "\n");
         } else if (event instanceof Event.Failed f) {
             row.operation = "";
-            draw(start(event) + BOLD + "FAILED" + NORMAL + " " + Shown.lines(f.step() + ": " + f.what()) + "\n");
+            draw(start(event) + BOLD + "FAILED" + NORMAL + " " + Shown.lines(f.step() + ": " + Lines.brief(f)) + "\n");
         } else if (!(event instanceof Event.Ended)) {
             draw(Lines.line(elapsed(), event) + "\n");
         }

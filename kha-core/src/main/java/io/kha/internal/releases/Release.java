@@ -79,6 +79,16 @@ public record Release(Version version) {
         return since(34);
     }
 
+    /** Whether kubeadm's documents can say how long it waits for the control plane. */
+    public boolean hasTimeouts() {
+        return since(13);
+    }
+
+    /** Whether kubeadm's documents have all its limits under {@code timeouts}, also those of an upgrade. */
+    public boolean listsTimeouts() {
+        return since(31);
+    }
+
     /** Whether further flags of programs are lists in kubeadm's documents, not maps. */
     public boolean listsFlags() {
         return since(31);

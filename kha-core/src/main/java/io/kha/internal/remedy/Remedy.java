@@ -109,6 +109,7 @@ public enum Remedy {
             ".kubeadm(k -> k.kubelet(Map.of(\"failCgroupV1\", false)).ignorePreflight(\"SystemVerification\"))",
             "`kubeadm: {kubelet: {failCgroupV1: false}, ignorePreflight: [SystemVerification]}`"),
     IGNORE_PREFLIGHT(".kubeadm(k -> k.ignorePreflight(\"%s\"))", "`kubeadm: {ignorePreflight: [%s]}`"),
+    KUBEADM_TIMEOUT(".kubeadm(k -> k.timeout(Duration.ofMinutes(15)))", "`kubeadm: {timeout: 15m}`"),
     EXTRA_VOLUMES(".kubeadm(k -> k.extraVolumes(..))", "`kubeadm.extraVolumes`"),
     SIGNED_IN(".binaries(Binaries.units().signedIn(folder))", "`binaries: {signedIn: FOLDER}`"),
     CLUSTER_CA(".pki(p -> p.clusterCa(..))", "`pki.clusterCa`"),

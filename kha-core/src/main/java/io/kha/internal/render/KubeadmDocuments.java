@@ -38,7 +38,8 @@ public final class KubeadmDocuments {
                 .set("bootstrapTokens", List.of(spentToken().fields()))
                 .set("localAPIEndpoint", localEndpoint(cluster, master))
                 .set("nodeRegistration", node(cluster, master, api))
-                .set("patches", patches(cluster));
+                .set("patches", patches(cluster))
+                .set("timeouts", KubeadmTimeouts.all(cluster));
         var settings = clusterConfiguration(cluster, master, api, running);
         var kubelet = kubelet(cluster, cgroupDriver);
         return KubeadmDefaults.note(cluster, master)
@@ -68,8 +69,13 @@ public final class KubeadmDocuments {
         var api = KubeadmApi.of(cluster);
         var join = api.document("JoinConfiguration")
                 .set("caCertPath", PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE)
-                .set("discovery", new Tree().set("file", new Tree().set("kubeConfigPath", discovery)))
-                .set("nodeRegistration", node(cluster, host, api));
+                .set(
+                        "discovery",
+                        new Tree()
+                                .set("file", new Tree().set("kubeConfigPath", discovery))
+                                .set("timeout", KubeadmTimeouts.single(cluster)))
+                .set("nodeRegistration", node(cluster, host, api))
+                .set("timeouts", KubeadmTimeouts.all(cluster));
         if (cluster.masters().contains(host)) {
             join.set("controlPlane", new Tree().set("localAPIEndpoint", localEndpoint(cluster, host)))
                     .set("patches", patches(cluster));
@@ -134,7 +140,9 @@ public final class KubeadmDocuments {
                         cluster.etcd().isStacked() ? stacked(cluster, api) : new Tree().set("external", etcd(cluster)))
                 .set(
                         "apiServer",
-                        component(cluster, api, Component.APISERVER, apiserver).set("certSANs", ApiNames.of(cluster)))
+                        component(cluster, api, Component.APISERVER, apiserver)
+                                .set("certSANs", ApiNames.of(cluster))
+                                .set("timeoutForControlPlane", KubeadmTimeouts.single(cluster)))
                 .set(
                         "controllerManager",
                         component(

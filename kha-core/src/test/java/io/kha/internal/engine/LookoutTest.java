@@ -155,6 +155,20 @@ class LookoutTest implements Transport {
     }
 
     @Test
+    void timeoutsWithoutACauseNameTheSettingForSlowHosts_unlessTheyAreTheNetworks() {
+        logs = Map.of(
+                "containerd", "containerd unit level=error msg=\"context deadline exceeded\"\n",
+                "kubelet", "kubelet unit net/http: TLS handshake timeout\n");
+        assertEquals(
+                "no program has failed, but their logs show timeouts, so the host may be too slow or overloaded: give it more CPU,"
+                        + " memory or a faster disk, or let kubeadm wait longer, as by"
+                        + " .kubeadm(k -> k.timeout(Duration.ofMinutes(15)))" + AGAIN,
+                failure(INIT).remedy());
+        logs = Map.of("kubelet", "kubelet unit dial tcp 10.0.0.80:8443: connect: connection timed out\n");
+        assertTrue(failure(INIT).remedy().contains("kha found no cause"));
+    }
+
+    @Test
     void aUnitThatEndsAtOnceIsNotTakenForARevertedChange() {
         logs = ends("etcd", "write wal: no space left on device");
         var failure = failure(new Op.Unit("kha-etcd.service", Op.Unit.Action.START_NO_WAIT));

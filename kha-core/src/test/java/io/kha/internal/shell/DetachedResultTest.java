@@ -21,6 +21,21 @@ class DetachedResultTest {
     Path folder;
 
     @Test
+    void whatIsWrittenMeanwhileIsFlushedBeforeTheCommandEnds() throws Exception {
+        var files = Files.createDirectories(folder.resolve("kubernetes/manifests"));
+        var sync = Files.writeString(folder.resolve("sync"), "echo \"$@\" >>" + folder + "/flushed\n");
+        var command =
+                "set -- timeout 20 sh -c 'sleep 0.1; echo pod >\"$0\"; until grep -qs etcd.yaml \"$1\"; do sleep 0.1; done' "
+                        + files + "/etcd.yaml " + folder + "/flushed\nsync() { :; }\n";
+        var run = Script.text("run")
+                .replace("find /etc/kubernetes/ /var/lib/kubelet/", "find " + files.getParent())
+                .replace("-exec sync", "-exec sh " + sync);
+        var process = new ProcessBuilder("sh", "-c", command + run, folder + "/run").start();
+        process.waitFor(30, TimeUnit.SECONDS);
+        assertEquals("0\n", Files.readString(folder.resolve("result")));
+    }
+
+    @Test
     void allFileSystemsOfKubernetesAreFlushedFirst() throws Exception {
         var process = new ProcessBuilder("bash", "-c", HOST + Script.text("run"), folder + "/run")
                 .redirectErrorStream(true)

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.KubernetesPackages;
@@ -20,6 +21,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Advice;
@@ -27,6 +29,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -220,7 +223,7 @@ public record StaticPods(Cluster cluster) implements Components {
     public List<Op> upgradeNode(Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
         if (!Roles.isMaster(seen)) {
-            ops.add(upgrade(seen.host(), cluster, false, Map.of()));
+            ops.addAll(upgrade(seen.host(), cluster, false, Map.of()));
         }
         ops.addAll(newKubelet(seen, fleet));
         ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
@@ -239,10 +242,13 @@ public record StaticPods(Cluster cluster) implements Components {
     }
 
     /** Runs {@code kubeadm upgrade}: {@code apply} on the first master, and {@code node} on all other nodes. */
-    public static Op upgrade(Host node, Cluster cluster, boolean first, Map<Read<?>, Object> makes) {
+    public static List<Op> upgrade(Host node, Cluster cluster, boolean first, Map<Read<?>, Object> makes) {
         var version = "v" + cluster.kubernetes();
         var argv = new ArrayList<>(first ? List.of("apply", version, "--yes") : List.of("node"));
-        argv.add("--certificate-renewal=true"); // not the default of 1.15 and 1.16
+        var patches = Patches.folder(cluster).filter(any -> cluster.masters().contains(node));
+        var document = KubeadmTimeouts.upgrade(cluster, patches);
+        // Renewal is not the default of 1.15 and 1.16, and its flag does not go with a document.
+        argv.add(document.isPresent() ? "--config=" + KubeadmTimeouts.UPGRADE : "--certificate-renewal=true");
         var ignored = new TreeSet<>(cluster.kubeadm().ignorePreflight());
         var skipsAddons = Release.of(cluster).upgradeSkipsAddons();
         if (skipsAddons) {
@@ -257,9 +263,7 @@ public record StaticPods(Cluster cluster) implements Components {
         if (first || Release.of(cluster).nodeUpgradeHasPreflight()) {
             argv.addAll(Release.of(cluster).preflight(ignored));
         }
-        Patches.folder(cluster)
-                .filter(any -> cluster.masters().contains(node))
-                .ifPresent(folder -> argv.add("--patches=" + folder));
+        patches.filter(any -> document.isEmpty()).ifPresent(folder -> argv.add("--patches=" + folder));
         // kubeadm has to stay: it puts the earlier manifests back, and a stacked etcd's data.
         var script = HostScript.of("upgrade", version, "kubeadm", "upgrade")
                 .awaiting(Awaiting.KUBEADM.toTheEnd())
@@ -267,12 +271,15 @@ public record StaticPods(Cluster cluster) implements Components {
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
             script = script.defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)));
         }
-        return Advice.given(script.detached(Duration.ofMinutes(25), makes), output -> {
+        var run = Advice.given(script.detached(KubeadmTimeouts.limit(cluster, 4), makes), output -> {
             var failed = Pattern.compile("(?<=\\[ERROR )[\\w./-]+(?=])")
                     .matcher(output)
                     .results();
             var checks = failed.map(MatchResult::group).distinct().collect(Collectors.joining(", "));
             return checks.isEmpty() ? "" : ", or add to the definition " + Remedy.IGNORE_PREFLIGHT.in(cluster, checks);
         });
+        return document.map(
+                        text -> List.<Op>of(NeededOps.written(KubeadmTimeouts.UPGRADE, "0600", Content.of(text)), run))
+                .orElse(List.of(run));
     }
 }

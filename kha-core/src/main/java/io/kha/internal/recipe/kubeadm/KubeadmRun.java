@@ -13,6 +13,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.OlderDocuments;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
@@ -23,7 +24,6 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.RunState;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,8 +50,6 @@ public record KubeadmRun(String verb, String mark) {
             "Port-10250",
             "Port-10257",
             "Port-10259");
-
-    private static final Duration LIMIT = Duration.ofMinutes(10);
 
     public static final KubeadmRun INIT = new KubeadmRun("init", Notes.MASTER);
 
@@ -262,12 +260,13 @@ public record KubeadmRun(String verb, String mark) {
         if (verb.equals("init") && release.leavesSuperAdmin(cluster.programs())) {
             makes.put(Roles.SUPER_ADMIN, Roles.WRITTEN);
         }
+        var limit = KubeadmTimeouts.limit(cluster, 3); // for the kubelet, its certificate, and the control plane
         return equals(JOIN) && release.kubeletAsksOwnApiserver()
                 ? HostScript.of(id())
                         .awaiting(Awaiting.KUBEADM)
                         .with(argv)
                         .restarting(host, cluster)
-                        .detached(LIMIT, makes)
-                : new Op.Exec(Awaiting.KUBEADM.by(argv), null, id(), LIMIT, makes);
+                        .detached(limit, makes)
+                : new Op.Exec(Awaiting.KUBEADM.by(argv), null, id(), limit, makes);
     }
 }

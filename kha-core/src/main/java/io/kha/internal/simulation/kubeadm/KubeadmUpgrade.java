@@ -40,7 +40,13 @@ public record KubeadmUpgrade(SimulatedHost host) {
             FleetParts.of(host).phase(host, "upgrade/" + pod);
             edit(pod, "(image: \\S+:)v\\S+", "$1" + version);
         }
-        new KubeadmPatches(host, Flags.value(arguments, "--patches")).apply();
+        var config = Flags.value(arguments, "--config");
+        var patches = config.isEmpty()
+                ? Flags.value(arguments, "--patches")
+                : Json.read(host.text(config))
+                        .at("/" + arguments.get(3) + "/patches/directory")
+                        .asText();
+        new KubeadmPatches(host, patches).apply();
         if (EtcdUser.isIn(host.text(StaticPods.FOLDER + "/etcd.yaml"))) {
             Accounts.setStackedUser(host, "root"); // kubeadm writes the manifest anew
         }
