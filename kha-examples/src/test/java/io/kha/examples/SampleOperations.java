@@ -104,6 +104,13 @@ final class SampleOperations {
                         .etcd(Etcd.external())),
                 host -> {});
         planOn(packaged.with(c -> c.etcd(Etcd.stacked())), host -> {});
+        planOn(
+                packaged.with(c -> c.system(s -> s.packages("open-iscsi")
+                        .services("iscsid")
+                        .modules("iscsi_tcp")
+                        .sysctl(Map.of("vm.swappiness", "1"))
+                        .ports("443/tcp"))),
+                host -> host.write("/etc/ufw/ufw.conf", "ENABLED=yes\n"));
         planOn(packaged.with(c -> c.endpoint(Endpoint.nodeProxy())), host -> {});
         planOn(
                 packaged.with(c -> c.etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.31:2379")))
@@ -170,6 +177,7 @@ final class SampleOperations {
                     .hosts(List.of(SPARE))
                     .taints("gpu:NoSchedule")
                     .kubelet(Map.of("maxPods", 30))))));
+            add(kha.plan(packaged.with(c -> c.kubeadm(k -> k.kubelet(Map.of("cpuManagerPolicy", "static"))))));
             add(kha.plan(packaged.with(c -> c.pki(p -> p.kubeletServingCertificates(true)))));
             add(kha.plan(
                     packaged.with(c -> c.system(s -> s.containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))))));

@@ -8,6 +8,7 @@ import io.kha.ConfigFile;
 import io.kha.Etcd;
 import io.kha.HttpProxy;
 import io.kha.Kubeadm;
+import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.fixtures.SigningKey;
@@ -127,6 +128,24 @@ class RecordedHostPlansTest extends WithRecordedPlans {
         firewalld(fleet.host("m1"));
         fleet.host("m1").write("/etc/firewalld/zones/trusted.xml", "<source address=\"10.0.0.11\"/>\n");
         record("a trusted worker leaves", planWith(c -> c.workers(List.of()).leaving(List.of(w1))));
+    }
+
+    @Test
+    void hostsForWorkloads() {
+        running(c -> {});
+        var plain = cluster;
+        var pool = Pool.named("storage").hosts("w1");
+        record(
+                "pinned CPUs",
+                planWith(c -> c.pools(pool.kubelet(Map.of("cpuManagerPolicy", "static", "reservedSystemCPUs", "0")))));
+        var storage = pool.system(s -> s.debianPackages("open-iscsi")
+                .services("iscsid")
+                .modules("iscsi_tcp")
+                .sysctl(Map.of("vm.max_map_count", "262144")));
+        change("storage", c -> c.pools(storage));
+        record("storage is dropped", kha.plan(plain));
+        firewalld(fleet.host("w1"));
+        record("a port", planWith(c -> c.system(s -> s.ports("443/tcp"))));
     }
 
     @Test

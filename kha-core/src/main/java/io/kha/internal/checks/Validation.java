@@ -41,6 +41,7 @@ public final class Validation {
                 new ProgramCheck(),
                 new DownloadCheck(),
                 new SystemCheck(),
+                new SystemNamesCheck(),
                 new MaintenanceCheck(),
                 new PoolCheck(),
                 new ContainerdSettingsCheck(),

@@ -1,15 +1,19 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
+import io.kha.internal.recipe.components.UnitsRestarted;
+import io.kha.internal.recipe.settings.KubeletSet;
 import io.kha.internal.recipe.upgrade.ContainerdReplaced;
 import io.kha.internal.recipe.upgrade.DockerProxyChanged;
 import io.kha.internal.recipe.upgrade.DrainingStep;
+import io.kha.internal.recipe.upgrade.KubeletStateRenewed;
 import io.kha.internal.recipe.upgrade.KubeletUpgraded;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
 import io.kha.internal.recipe.upgrade.MovedToContainerd;
 import io.kha.internal.recipe.upgrade.RollingHostUpdate;
 import io.kha.internal.recipe.workloads.DrainsEnded;
 import io.kha.internal.recipe.workloads.DrainsPaced;
+import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.StepId;
 import io.kha.step.Placement;
 import io.kha.step.Step;
@@ -23,7 +27,14 @@ public final class Drains {
     static final DrainingStep KUBELET = new KubeletUpgraded();
     static final DrainingStep DOCKER_PROXY = new DockerProxyChanged();
     static final DrainingStep HOST_UPDATE = new RollingHostUpdate();
-    static final List<DrainingStep> ALL = List.of(RUNTIME, CONTAINERD, KUBELET, DOCKER_PROXY, HOST_UPDATE);
+
+    /** Drains nothing itself. */
+    static final Step NODE_UNITS = new UnitsRestarted(
+            StepId.BINARIES_NODE_SET, "the kubelet and kube-proxy have their settings", UnitProgram.NODE);
+
+    static final DrainingStep KUBELET_STATE = new KubeletStateRenewed(new KubeletSet(), NODE_UNITS);
+    static final List<DrainingStep> ALL =
+            List.of(RUNTIME, CONTAINERD, KUBELET, DOCKER_PROXY, HOST_UPDATE, KUBELET_STATE);
 
     private Drains() {}
 

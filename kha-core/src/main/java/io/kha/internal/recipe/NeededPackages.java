@@ -11,6 +11,7 @@ import io.kha.internal.recipe.host.TimeKept;
 import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
+import io.kha.internal.recipe.system.SystemPackages;
 import io.kha.internal.releases.Artifacts;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,8 @@ public final class NeededPackages {
         var named = new TreeMap<String, String>();
         all.forEach((name, condition) -> named.put(family.named(name), condition));
         named.remove("");
+        cluster.hosts()
+                .forEach(host -> SystemPackages.wanted(host, cluster, family).forEach(name -> named.put(name, "")));
         return named;
     }
 }

@@ -31,6 +31,7 @@ import io.kha.internal.recipe.rotation.RotationCheck;
 import io.kha.internal.recipe.runtime.ContainerdCheck;
 import io.kha.internal.recipe.settings.DefinedFilesCheck;
 import io.kha.internal.recipe.settings.IssuersCheck;
+import io.kha.internal.recipe.system.SystemHolds;
 import io.kha.step.Check;
 import io.kha.step.StatusPart;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class StandardChecks {
                 new ControllerManagerCheck(),
                 new FlannelLeasesCheck(),
                 new DefinedFilesCheck(),
+                new SystemHolds(),
                 new IssuersCheck(),
                 new CertificatesCheck(),
                 new ServingCertificatesCheck(),

@@ -147,6 +147,11 @@ import io.kha.internal.recipe.settings.SettingsNoted;
 import io.kha.internal.recipe.settings.SettingsRecovered;
 import io.kha.internal.recipe.settings.StackedFlagsSet;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.system.SystemModules;
+import io.kha.internal.recipe.system.SystemPackages;
+import io.kha.internal.recipe.system.SystemPorts;
+import io.kha.internal.recipe.system.SystemServices;
+import io.kha.internal.recipe.system.SystemSysctl;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.AddonsUpgraded;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
@@ -293,11 +298,16 @@ public final class StandardRecipe {
         steps.on(NODES, new Swap());
         steps.on(HOSTS, new HostNames());
         steps.on(HOSTS, new HostPackages());
+        steps.on(SystemPackages::hosts, new SystemPackages());
+        steps.on(HOSTS, new SystemModules());
+        steps.on(HOSTS, new SystemSysctl());
+        steps.on(SystemServices::hosts, new SystemServices());
         steps.on(HostHardened::hosts, new HostHardened());
         steps.on(BINARIES_NODES, new ModesReleased());
         steps.on(HOSTS, new TimeKept());
         steps.on(HOSTS, new Selinux());
         steps.on(Where::withLeaving, new Firewall());
+        steps.on(HOSTS, new SystemPorts());
         steps.on(NODES, new NetworkManager());
         steps.on(Where::runtimes, new ImageMirrors());
         steps.on(DockerIpc::nodes, new DockerIpc());
@@ -415,6 +425,7 @@ public final class StandardRecipe {
                 turn.oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
                 turn.oneAtATime(SettingNotes.on(NODES), new EndpointMoved()),
                 turn.on(KubeletMoved::nodes, new KubeletMoved()),
+                turn.on(DrainingStep::hosts, Drains.KUBELET_STATE).rolling(paced),
                 turn.oneAtATime(SettingNotes.on(NODES), new KubeletSet()),
                 turn.oneAtATime(ServingCertificate::nodes, new ServingCertificateRead()));
         var runtime = turn.on(DrainingStep::hosts, Drains.RUNTIME).rolling(paced);
@@ -429,7 +440,7 @@ public final class StandardRecipe {
         var addons = turn.oneAtATime(Pending::upgradableMasters, new AddonsUpgraded());
         var nodes = Done.all(containerd,
                 turn.on(DrainingStep::hosts, Drains.KUBELET).rolling(paced),
-                turn.oneAtATime(BINARIES_NODES, new UnitsRestarted(StepId.BINARIES_NODE_SET, "the kubelet and kube-proxy have their settings", UnitProgram.NODE)),
+                turn.oneAtATime(BINARIES_NODES, Drains.NODE_UNITS),
                 turn.on(DrainingStep::hosts, Drains.DOCKER_PROXY).rolling(paced),
                 turn.on(DrainingStep::hosts, Drains.HOST_UPDATE).rolling(paced));
         turn.on(theApi, Drains.paced(Drains.ALL));

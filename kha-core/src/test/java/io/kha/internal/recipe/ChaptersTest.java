@@ -28,6 +28,7 @@ class ChaptersTest {
             "etcdmember",
             "etcd",
             "host",
+            "system",
             "endpoint",
             "network",
             "node",

@@ -15,6 +15,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Pool;
 import io.kha.Programs;
+import io.kha.internal.util.Lists;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
@@ -122,7 +123,13 @@ final class GivenCluster {
                     for (var file : strings(node.path("repositories")).entrySet()) {
                         all = all.repository(file.getKey(), file.getValue());
                     }
-                    return all;
+                    return all.packages(texts(node, "packages"))
+                            .debianPackages(texts(node, "debian"))
+                            .rhelPackages(texts(node, "rhel"))
+                            .services(texts(node, "services"))
+                            .modules(texts(node, "modules"))
+                            .ports(texts(node, "ports"))
+                            .sysctl(strings(node.path("sysctl")));
                 });
             case "downloads" ->
                 strings(node).forEach((component, version) -> c.downloads(d -> d.version(component, version)));
@@ -153,6 +160,10 @@ final class GivenCluster {
             case "renew-before" -> c.pki(p -> p.renewBefore(Duration.ofDays(node.asInt())));
             default -> throw new IllegalArgumentException("a cluster has no " + what);
         }
+    }
+
+    private static String[] texts(JsonNode node, String key) {
+        return Lists.stream(node.path(key)).map(JsonNode::asText).toArray(String[]::new);
     }
 
     private static Map<String, String> strings(JsonNode node) {

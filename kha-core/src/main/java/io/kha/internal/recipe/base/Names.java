@@ -22,6 +22,11 @@ public final class Names {
     /** A second file, written only if a file between the two overrides the first. */
     public static final String SYSCTL_LAST = "/etc/sysctl.d/zz-kha.conf";
 
+    public static final String SYSTEM_MODULES = "/etc/modules-load.d/kha-system.conf";
+
+    /** The definition's kernel settings. It sorts after the files of others, and before {@link #SYSCTL_LAST}. */
+    public static final String SYSTEM_SYSCTL = "/etc/sysctl.d/zz-kha-system.conf";
+
     public static final String NETWORK_MANAGER = "/etc/NetworkManager/conf.d/kha.conf";
     public static final String NETWORK_MANAGER_HOOK = "/etc/NetworkManager/dispatcher.d/50-kha-vip";
 

@@ -77,6 +77,12 @@ public final class Notes {
 
     /** The definition's files and folders that kha has written. */
     public static final String FILES = SETTINGS + "files";
+
+    /** The values that the definition's kernel settings had before kha set them. */
+    public static final String SYSCTL_FOUND = SETTINGS + "sysctl-found";
+
+    /** The definition's ports that kha has opened, each with its firewall. */
+    public static final String PORTS_OPENED = SETTINGS + "ports-opened";
     /** Begins the name of a snapshot's folder while a backup is downloaded. */
     public static final String SNAPSHOT_PREFIX = "/var/lib/kha/snapshot-";
 

@@ -146,7 +146,7 @@ public final class Firewall extends NamedStep {
     }
 
     /** The ports of the Kubernetes API on a host. */
-    private static Set<Integer> ports(Host host, Cluster cluster) {
+    public static Set<Integer> ports(Host host, Cluster cluster) {
         var ports = new TreeSet<Integer>();
         if (cluster.masters().contains(host)) {
             ports.add(cluster.kubeadm().bindPort());

@@ -17,9 +17,11 @@ import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Loads the kernel modules for container networks and file systems, now and at each boot. */
@@ -36,7 +38,7 @@ public final class KernelModules extends NamedStep {
     static final Read.Command RELEASE = Read.command("uname", "-r");
 
     private static final Pattern BLOCKED = Pattern.compile(
-            "(?m)^[ \\t]*(?:blacklist[ \\t]+(overlay|br[_-]netfilter)|install[ \\t]+(overlay|br[_-]netfilter)[ \\t]+\\S*(?:true|false))\\b.*$");
+            "(?m)^[ \\t]*(?:blacklist[ \\t]+([\\w-]+)|install[ \\t]+([\\w-]+)[ \\t]+\\S*(?:true|false)\\b).*$");
 
     public KernelModules() {
         super(StepId.HOST_MODULES, "kernel modules are loaded");
@@ -56,23 +58,29 @@ public final class KernelModules extends NamedStep {
     }
 
     /** Refuses a host whose configuration blocks a module, as hardened hosts do. */
-    private static Optional<Decision> blocked(Seen seen) {
+    public static Optional<Decision> blocked(Seen seen, Collection<String> modules, String which) {
+        var names = modules.stream().map(name -> name.replace('-', '_')).toList();
         return HostFiles.of(seen).entrySet().stream()
                 .filter(file -> file.getKey().startsWith("/etc/modprobe.d/"))
                 .flatMap(file -> BLOCKED.matcher(file.getValue())
                         .results()
+                        .filter(line -> names.contains(module(line).replace('-', '_')))
                         .map(line -> Decision.refused(
                                 seen.host().name(),
-                                file.getKey() + " blocks the kernel module "
-                                        + (line.group(1) == null ? line.group(2) : line.group(1))
-                                        + ", which pods need",
+                                file.getKey() + " blocks the kernel module " + module(line) + ", which " + which,
                                 "remove the line \"" + line.group().strip() + "\" from the file")))
                 .findFirst();
     }
 
+    private static String module(MatchResult line) {
+        return line.group(1) == null ? line.group(2) : line.group(1);
+    }
+
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var blocked = seen.get(Roles.KUBELET).exists() ? Optional.<Decision>empty() : blocked(seen);
+        var blocked = seen.get(Roles.KUBELET).exists()
+                ? Optional.<Decision>empty()
+                : blocked(seen, List.of("overlay", "br_netfilter"), "pods need");
         if (blocked.isPresent()) {
             return blocked.get();
         }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /** Sets the kernel settings for routing between pods, now and at each boot, even if other files on the host say otherwise. */
 public final class KernelSettings extends NamedStep {
     /** Ubuntu's firewall applies this file after systemd has applied all others. */
-    private static final String UFW = "/etc/ufw/sysctl.conf";
+    public static final String UFW = "/etc/ufw/sysctl.conf";
 
     private static final Pattern UFW_ON = Pattern.compile("(?im)^\\s*ENABLED\\s*=\\s*[\"']?yes");
     private static final String ON = "1";
@@ -71,7 +71,7 @@ public final class KernelSettings extends NamedStep {
             files.put(Names.SYSCTL_LAST, seen.text(Names.SYSCTL_LAST));
         }
         var byFirewall = undoing(Map.of(Names.SYSCTL, files.getOrDefault(UFW, "")), settings.keySet());
-        if (UFW_ON.matcher(files.getOrDefault("/etc/ufw/ufw.conf", "")).find() && !byFirewall.isEmpty()) {
+        if (isUfwOn(files) && !byFirewall.isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
                     UFW + " turns off settings that pods need, each time the firewall starts: " + names(byFirewall),
@@ -105,6 +105,11 @@ public final class KernelSettings extends NamedStep {
             ops.add(new Op.Sysctl(FORWARD_LATER, ON));
         }
         return Decision.of(reason, ops);
+    }
+
+    /** Whether {@link HostFiles} show that ufw starts at boot. */
+    public static boolean isUfwOn(Map<String, String> files) {
+        return UFW_ON.matcher(files.getOrDefault("/etc/ufw/ufw.conf", "")).find();
     }
 
     /** The lines that turn a needed setting off. */

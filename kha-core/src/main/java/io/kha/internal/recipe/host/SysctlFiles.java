@@ -78,7 +78,7 @@ public final class SysctlFiles {
     }
 
     /** Turns a key into a path. If the first separator is a dot, dots and slashes are swapped. */
-    static String path(String key) {
+    public static String path(String key) {
         int dot = key.indexOf('.');
         int slash = key.indexOf('/');
         if (dot < 0 || slash >= 0 && slash < dot) {

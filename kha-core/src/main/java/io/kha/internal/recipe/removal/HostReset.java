@@ -27,6 +27,7 @@ import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.runtime.StoppedDocker;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.ResetScope;
+import io.kha.internal.recipe.system.SystemUndone;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Destructive;
@@ -64,6 +65,7 @@ public record HostReset(StepId stepId, String title)
                         new Read.Unit(Firewall.FIREWALLD)),
                 HostNames.READS,
                 Ownership.READS,
+                SystemUndone.READS,
                 membership(scope.host(), scope.cluster()),
                 EtcdData.reads(scope.cluster()),
                 RuntimeAccess.none(scope.cluster()).reads(),
@@ -109,6 +111,7 @@ public record HostReset(StepId stepId, String title)
         if (cluster.runtime().engine() == Engine.DOCKER) {
             ops.addAll(new DockerLogins(cluster).removed(seen));
         }
+        ops.addAll(SystemUndone.ops(seen.host(), fleet));
         ops.addAll(DefinedFiles.removed(seen, Map.of())); // the script deletes their note
         ops.add(HostScript.of(
                         "reset",

@@ -24,7 +24,11 @@ public final class Defaults {
                         argv.contains("-m")
                                 ? HostParts.of(host).machine + "\n"
                                 : argv.contains("-r") ? "6.1.0-28-amd64\n" : "Linux\n"));
-        fleet.program("modprobe", (host, argv, input) -> Program.ok("")); // every module is there
+        fleet.program(
+                "modprobe",
+                (host, argv, input) -> argv.contains("--verbose")
+                        ? HostParts.of(host).kernel.toLoad(argv.get(argv.size() - 1))
+                        : Program.ok(""));
         fleet.program("yum", (host, argv, input) -> Program.ok("Complete!\n"));
         Accounts.register(fleet);
         fleet.program("grep", Defaults::grep);
@@ -112,9 +116,10 @@ public final class Defaults {
         }
         var found = host.below(argv.get(4)).stream()
                 .filter(path -> path.endsWith(".xml"))
-                .flatMap(path -> host.text(path).lines())
-                .filter(line -> line.contains(argv.get(3)))
-                .map(line -> line + "\n")
+                .flatMap(path -> host.text(path)
+                        .lines()
+                        .filter(line -> line.contains(argv.get(3)))
+                        .map(line -> (argv.get(1).contains("h") ? "" : path + ":") + line + "\n"))
                 .collect(Collectors.joining());
         return new CommandAnswer(found.isEmpty() ? 1 : 0, found, "");
     }

@@ -2,6 +2,9 @@ package io.kha.internal.simulation.host;
 
 import io.kha.internal.recipe.host.SysctlFiles;
 import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.testing.Program;
+import io.kha.transport.CommandAnswer;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -10,7 +13,8 @@ import java.util.function.Consumer;
 /** Modules and settings of one host's kernel. Guarded by the fleet's lock. */
 public final class Kernel {
     private static final java.util.regex.Pattern MODULES = java.util.regex.Pattern.compile(
-            "overlay|br_netfilter|ip_vs(_\\w+)?|nf_conntrack(_ipv4)?|nf_tables|nft_\\w+|ip6?_tables|ip6?table_\\w+|xt_\\w+|vxlan|dummy|tun");
+            "overlay|br_netfilter|ip_vs(_\\w+)?|nf_conntrack(_ipv4)?|nf_tables|nft_\\w+|ip6?_tables|ip6?table_\\w+|xt_\\w+|vxlan|dummy|tun"
+                    + "|iscsi_tcp|dm[_-]crypt|nfs|sunrpc|rbd|nvme[_-]tcp|wireguard");
     private static final Map<String, String> DEFAULTS = Map.ofEntries(
             Map.entry("net.ipv4.ip_forward", "0"),
             Map.entry("net.ipv4.ip_nonlocal_bind", "0"),
@@ -24,6 +28,8 @@ public final class Kernel {
             Map.entry("net.ipv6.conf.all.forwarding", "0"),
             Map.entry("net.ipv6.conf.default.forwarding", "0"),
             Map.entry("net.core.somaxconn", "4096"),
+            Map.entry("net.ipv4.ip_local_port_range", "32768\t60999"),
+            Map.entry("vm.nr_hugepages", "0"),
             Map.entry("vm.swappiness", "60"),
             Map.entry("vm.overcommit_memory", "0"),
             Map.entry("vm.panic_on_oom", "0"),
@@ -40,7 +46,7 @@ public final class Kernel {
             "br_netfilter",
             Map.of("net.bridge.bridge-nf-call-iptables", "1", "net.bridge.bridge-nf-call-ip6tables", "1"),
             "nf_conntrack",
-            Map.of("net.netfilter.nf_conntrack_max", "262144"));
+            Map.of("net.netfilter.nf_conntrack_max", "262144", "net.netfilter.nf_conntrack_udp_timeout", "30"));
 
     private final String hostname;
     private final Files files;
@@ -68,6 +74,23 @@ public final class Kernel {
 
     public java.util.SortedSet<String> modules() {
         return new TreeSet<>(modules);
+    }
+
+    /** What {@code modprobe --dry-run --verbose} says. */
+    CommandAnswer toLoad(String module) {
+        return MODULES.matcher(module).matches()
+                ? Program.ok(modules.contains(module) ? "" : "insmod " + module + ".ko\n")
+                : Program.failed(1, "modprobe: FATAL: Module " + module + " not found\n");
+    }
+
+    /** kha's script {@code sysctl-back FILE VALUE..}. */
+    public void setBack(List<String> pairs) {
+        for (int i = 0; i < pairs.size(); i += 2) {
+            var key = pairs.get(i).substring("/proc/sys/".length()).replace('/', '.');
+            if (settings.containsKey(key)) {
+                set(key, pairs.get(i + 1));
+            }
+        }
     }
 
     public void load(String module) {

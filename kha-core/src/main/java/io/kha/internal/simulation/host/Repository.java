@@ -65,6 +65,11 @@ public final class Repository {
         add("etcd", "3.5.30-1.el9", "/usr/bin/etcd /usr/bin/etcdctl", "etcd.service", "/usr/bin/etcd");
         add("chrony", "4.6.1-1.el9", "/usr/sbin/chronyd", "chronyd.service", "/usr/sbin/chronyd");
         add("conntrack-tools", "1.4.7-2.el9", "/usr/sbin/conntrack", "", "");
+        add("open-iscsi", "2.1.8-1", "/usr/sbin/iscsid", "iscsid.service", "/usr/sbin/iscsid");
+        add("iscsi-initiator-utils", "6.2.1.9-1.el9", "/usr/sbin/iscsid", "iscsid.service", "/usr/sbin/iscsid");
+        add("nfs-common", "1:2.6.2-4", "/usr/sbin/mount.nfs", "", "");
+        add("nfs-utils", "2.5.4-34.el9", "/usr/sbin/mount.nfs", "", "");
+        add("cryptsetup", "2.6.1-4", "/usr/sbin/cryptsetup", "", "");
         add("kubeadm", "", "/usr/bin/kubeadm", "", "");
         add("kubectl", "", "/usr/bin/kubectl", "", "");
         add("kubelet", "", "/usr/bin/kubelet", "kubelet.service", "/usr/bin/kubelet");

@@ -59,6 +59,7 @@ public final class Kubelet implements Daemon {
                 .toList();
         HostParts.of(host).kubeletCertificate =
                 servingFile(host).map(host::text).orElse("");
+        ManagerStates.write(host, fields(host));
     }
 
     private static Optional<String> servingFile(SimulatedHost host) {
@@ -127,6 +128,7 @@ public final class Kubelet implements Daemon {
                         && way
                         && !swap
                         && agrees
+                        && ManagerStates.fit(host, fields(host))
                         && runtime(host).isPresent()
                         && (docker(host) || Containerd.serves(host, minor))
                 ? State.ACTIVE

@@ -113,6 +113,7 @@ final class HostScripts implements Program {
                     "restore-watchers",
                     "rewrite-secrets" -> ApiServers.objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
+            case "sysctl-back" -> HostParts.of(host).kernel.setBack(arguments);
             case "reset" -> ResetScript.run(host, arguments);
             case "etcd-flags" -> new ChangeScripts(host).manifest(input, "etcd");
             case "etcd-patches" -> new ChangeScripts(host).patchEtcd(input);

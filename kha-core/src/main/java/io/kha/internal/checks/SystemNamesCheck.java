@@ -1,0 +1,145 @@
+package io.kha.internal.checks;
+
+import io.kha.OperatingSystem;
+import io.kha.internal.model.Draft;
+import io.kha.internal.model.KernelNeeds;
+import io.kha.internal.model.PortRange;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
+/** Checks the packages, services, modules, kernel settings and ports of the cluster and of its pools. */
+final class SystemNamesCheck implements Check {
+    /** apt removes a package whose name is followed by a dash. */
+    private static final Pattern PACKAGE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.+-]{0,99}[A-Za-z0-9+]");
+
+    private static final Pattern OWN_PACKAGE =
+            Pattern.compile("kube(adm|let|ctl)|containerd(\\.io)?|docker(\\.io|-ce|-engine)?");
+    private static final Pattern UNIT =
+            Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.:-]{0,99}(@[A-Za-z0-9_:-][A-Za-z0-9_.:-]{0,99})?");
+    private static final Pattern OWN_UNIT = Pattern.compile(
+            "(kubelet|containerd|docker|flanneld|kha-.*|kube-(apiserver|controller-manager|scheduler|proxy))(\\.service)?");
+    private static final Pattern MODULE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,54}");
+
+    /** A slash stands for a dot in the name of an interface. */
+    private static final Pattern SETTING = Pattern.compile("(?=.{1,200}$)[a-z]\\w*(\\.\\w[\\w/-]*)+");
+
+    private static final Pattern OF_KUBE_PROXY =
+            Pattern.compile("net\\.(netfilter\\.)?nf_conntrack_(max|tcp_timeout_(established|close_wait))");
+
+    @Override
+    public void check(Draft draft, Findings findings) {
+        names("system", draft.system(), draft, findings);
+        for (int i = 0; i < draft.pools().size(); i++) {
+            var system = draft.pools().get(i).system();
+            var where = "pools[" + i + "].system";
+            names(where, system, draft, findings);
+            if (!system.repositories().isEmpty()
+                    || !system.files().isEmpty()
+                    || system.proxy().isPresent()
+                    || system.updated()
+                    || system.isSelinuxPermissive()
+                    || system.isFirewallOff()) {
+                findings.error(
+                        where,
+                        "a pool cannot have its own repositories, files, proxy, update, selinuxPermissive or firewallOff",
+                        "set these in the cluster's system");
+            }
+        }
+    }
+
+    private static void names(String where, OperatingSystem system, Draft draft, Findings findings) {
+        var packages = Map.of(
+                "packages",
+                system.packages(),
+                "debianPackages",
+                system.debianPackages(),
+                "rhelPackages",
+                system.rhelPackages());
+        var services = Lists.concat(draft.system().services(), system.services());
+        new TreeMap<>(packages)
+                .forEach((key, names) -> each(where + "." + key, names, (place, name) -> {
+                    if (!PACKAGE.matcher(name).matches()) {
+                        findings.error(
+                                place,
+                                Shown.quoted(name) + " is not the name of a package",
+                                "write one name without a version, such as open-iscsi");
+                    } else if (OWN_PACKAGE.matcher(name).matches()) {
+                        findings.error(place, "kha chooses how the hosts get " + name, "remove the package");
+                    } else if (name.equals("firewalld")
+                            && services.stream().noneMatch(unit -> unit.matches("firewalld(\\.service)?"))) {
+                        findings.error(
+                                place,
+                                "firewalld would start at the next boot, without rules for the cluster",
+                                "add firewalld to the services too");
+                    }
+                }));
+        each(where + ".services", system.services(), (place, name) -> {
+            if (!UNIT.matcher(name).matches()) {
+                findings.error(
+                        place,
+                        Shown.quoted(name) + " is not the name of a unit",
+                        "write a name such as iscsid or fstrim.timer");
+            } else if (OWN_UNIT.matcher(name).matches()) {
+                findings.error(place, "kha starts and stops " + name + " itself", "remove the service");
+            } else if (draft.system().isFirewallOff() && name.matches("(firewalld|ufw)(\\.service)?")) {
+                findings.error(place, "firewallOff switches " + name + " off", "remove one of the two");
+            }
+        });
+        each(where + ".modules", system.modules(), (place, name) -> {
+            if (!MODULE.matcher(name).matches()) {
+                findings.error(
+                        place,
+                        Shown.quoted(name) + " is not the name of a kernel module",
+                        "write one name, such as dm_crypt; its options belong into a file in /etc/modprobe.d");
+            }
+        });
+        each(where + ".ports", system.ports(), (place, port) -> {
+            if (PortRange.of(port).isEmpty()) {
+                findings.error(
+                        place,
+                        Shown.quoted(port) + " is not a port or a range with its protocol",
+                        "write 443/tcp or 30000-32767/udp, with ports from 1 to 65535");
+            }
+        });
+        system.sysctl()
+                .forEach(
+                        (name, value) -> setting(where + ".sysctl." + Shown.plain(name), name, value, draft, findings));
+    }
+
+    private static void each(String where, List<String> names, BiConsumer<String, String> check) {
+        for (int i = 0; i < names.size(); i++) {
+            check.accept(where + "[" + i + "]", names.get(i));
+        }
+    }
+
+    private static void setting(String where, String name, String value, Draft draft, Findings findings) {
+        var network = draft.network();
+        var ipv6 = draft.dualStack() != null
+                || (network != null && network.podSubnet().contains(":"));
+        var needed = KernelNeeds.of(ipv6).get(name);
+        findings.text(where, value);
+        if (!SETTING.matcher(name).matches()) {
+            findings.error(
+                    where,
+                    Shown.quoted(name) + " is not the name of a kernel setting",
+                    "write it with dots and without wildcards, such as vm.max_map_count");
+        } else if (value.isBlank()) {
+            findings.error(where, "the value is empty", "give a value, or remove the setting");
+        } else if (needed != null && !needed.equals(value.strip())) {
+            findings.error(
+                    where,
+                    "Kubernetes needs the value " + needed + ", not " + Shown.quoted(value),
+                    "remove the setting");
+        } else if (OF_KUBE_PROXY.matcher(name).matches() && draft.serviceProxy().isKubeProxy()) {
+            findings.error(
+                    where,
+                    "kube-proxy sets this each time it starts",
+                    "remove the setting, and use the fields of conntrack in kubeadm.kubeProxy, such as min or tcpEstablishedTimeout");
+        }
+    }
+}

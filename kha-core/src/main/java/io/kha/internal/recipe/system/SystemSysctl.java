@@ -1,0 +1,162 @@
+package io.kha.internal.recipe.system;
+
+import io.kha.Cluster;
+import io.kha.internal.model.IpFamily;
+import io.kha.internal.model.KernelNeeds;
+import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.host.KernelSettings;
+import io.kha.internal.recipe.host.SysctlFiles;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.step.Cells;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Sets the definition's kernel settings, now and at each boot. Those that it has dropped get the values back that kha found. */
+public final class SystemSysctl extends NamedStep {
+    private static final Read.File FILE = Read.text(Names.SYSTEM_SYSCTL);
+    private static final Read.File FOUND = Read.text(Notes.SYSCTL_FOUND);
+    static final List<Read<?>> UNDO_READS = List.of(FILE, FOUND, Read.file(FILE.path()), Read.file(FOUND.path()));
+
+    /** Packages and modules of the same apply can add settings and change them. */
+    private static final Cells.Cell<String> AT_APPLY =
+            new Cells.Cell<>("sysctl-found", "the kernel's values before the change", making -> "");
+
+    public SystemSysctl() {
+        super(StepId.SYSTEM_SYSCTL, "the definition's kernel settings are set");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(UNDO_READS);
+        scope.cluster()
+                .node(scope.host())
+                .system()
+                .sysctl()
+                .keySet()
+                .forEach(name -> reads.addAll(List.of(new Read.Sysctl(name), HostFiles.READ)));
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var wanted = new TreeMap<>(fleet.cluster().node(seen.host()).system().sysctl());
+        wanted.replaceAll((name, value) -> value.strip());
+        var overridden = wanted.isEmpty() ? Optional.<Decision>empty() : overridden(wanted, seen, fleet.cluster());
+        if (overridden.isPresent()) {
+            return overridden.get();
+        }
+        var noted = found(seen);
+        var found = new TreeMap<String, String>();
+        var reasons = new ArrayList<String>();
+        var changes = new ArrayList<Op>();
+        wanted.forEach((name, value) -> {
+            var now = words(seen.get(new Read.Sysctl(name)));
+            found.put(name, noted.getOrDefault(name, now));
+            if (!now.equals(words(value))) {
+                reasons.add(name + " is " + (now.isEmpty() ? "not set" : now) + ", not " + value);
+            }
+            if (!now.equals(words(value)) || !noted.containsKey(name)) {
+                changes.add(new Op.Sysctl(name, value));
+            }
+        });
+        var ops = new ArrayList<>(givenBack(seen, fleet.cluster(), wanted.keySet()));
+        if (!found.equals(noted) && !found.isEmpty()) {
+            ops.add(NeededOps.written(
+                    FOUND.path(), "0600", fleet.cells().content(AT_APPLY, none -> Content.of(text(found)))));
+        }
+        ops.addAll(changes);
+        // Last, so that no boot meets what the kernel refuses.
+        ops.addAll(
+                wanted.isEmpty()
+                        ? NeededOps.removed(seen, FILE.path(), FOUND.path())
+                        : NeededOps.text(seen, FILE.path(), text(wanted)));
+        return Decision.of(
+                reasons.isEmpty()
+                        ? "a boot would not make the definition's kernel settings"
+                        : String.join("; ", reasons),
+                ops);
+    }
+
+    /** Takes back all settings. */
+    static List<Op> undone(Seen seen, Cluster cluster) {
+        return Lists.concat(givenBack(seen, cluster, Set.of()), NeededOps.removed(seen, FILE.path()));
+    }
+
+    private static List<Op> givenBack(Seen seen, Cluster cluster, Set<String> kept) {
+        var arguments = new ArrayList<String>();
+        found(seen).forEach((name, value) -> {
+            if (!kept.contains(name)
+                    && !KernelNeeds.of(IpFamily.of(cluster).stream().anyMatch(IpFamily::isV6))
+                            .containsKey(name)) {
+                arguments.addAll(List.of("/proc/sys/" + SysctlFiles.path(name), value));
+            }
+        });
+        return arguments.isEmpty()
+                ? List.of()
+                : List.of(HostScript.of("sysctl-back").with(arguments).attached(Duration.ofMinutes(1), Map.of()));
+    }
+
+    /** Refuses a host on which another file has the last word at a boot. */
+    private static Optional<Decision> overridden(Map<String, String> wanted, Seen seen, Cluster cluster) {
+        var files = new TreeMap<>(HostFiles.of(seen));
+        files.put(FILE.path(), text(wanted));
+        var kernel = new TreeMap<String, String>();
+        wanted.keySet().forEach(name -> kernel.put(SysctlFiles.path(name), ""));
+        new SysctlFiles(files).apply(kernel);
+        var ufw = KernelSettings.isUfwOn(files) && !cluster.system().isFirewallOff();
+        if (ufw) {
+            new SysctlFiles(Map.of(FILE.path(), files.getOrDefault(KernelSettings.UFW, ""))).apply(kernel);
+        }
+        var lost = wanted.entrySet().stream()
+                .filter(setting -> !setting.getValue().equals(kernel.get(SysctlFiles.path(setting.getKey()))))
+                .map(Map.Entry::getKey)
+                .toList();
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Decision.refused(
+                        seen.host().name(),
+                        "each boot would give " + String.join(", ", lost) + " another value than the definition's",
+                        "remove these settings from " + (ufw ? KernelSettings.UFW + ", and from " : "")
+                                + "the files in sysctl.d that sort after " + FILE.path()));
+    }
+
+    private static Map<String, String> found(Seen seen) {
+        var found = new TreeMap<String, String>();
+        seen.text(FOUND.path())
+                .lines()
+                .map(line -> line.split(" = ", 2))
+                .filter(pair -> pair.length == 2)
+                .forEach(pair -> found.put(pair[0], pair[1]));
+        return found;
+    }
+
+    private static String text(Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .map(setting -> setting.getKey() + " = " + setting.getValue() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** The kernel separates the numbers of one value by tabs. */
+    private static String words(String value) {
+        return value.strip().replaceAll("\\s+", " ");
+    }
+}

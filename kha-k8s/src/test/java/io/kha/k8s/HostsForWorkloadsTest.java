@@ -1,0 +1,233 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Hosts;
+import io.kha.Kha;
+import io.kha.Kubeadm;
+import io.kha.OperatingSystem;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Pool;
+import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.internal.recipe.NeededPackages;
+import io.kha.internal.render.KubeletState;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import io.kha.transport.Op;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a definition gives hosts for its workloads, and the kubelet's static policies, on simulated hosts with the whole recipe. */
+class HostsForWorkloadsTest {
+    private static final List<Host> HOSTS = Hosts.range("10.0.0.1", 4);
+    private static final Host MASTER = HOSTS.get(0);
+    private static final Host FIRST = HOSTS.get(1);
+    private static final Host SECOND = HOSTS.get(2);
+    private static final Host SPARE = HOSTS.get(3);
+    private static final String MAPS = "vm.max_map_count";
+    private static final String UDP = "net.netfilter.nf_conntrack_udp_timeout";
+    private static final Map<String, Object> PINNED = Map.of("cpuManagerPolicy", "static", "reservedSystemCPUs", "0");
+    private static final Pool POOL = Pool.named("own").hosts(List.of(FIRST));
+    private static final Pool STORAGE = POOL.system(s -> s.debianPackages("open-iscsi")
+            .rhelPackages("iscsi-initiator-utils")
+            .services("iscsid")
+            .modules("iscsi_tcp")
+            .sysctl(Map.of(MAPS, "262144", UDP, "45", "vm.overcommit_memory", "1"))
+            .ports("3260/tcp"));
+
+    @TempDir
+    private Path folder;
+
+    private SimulatedFleet fleet;
+    private Kha kha;
+    private Cluster cluster;
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    private void given(Layout layout) {
+        var small = layout.cluster(folder).with(c -> c.masters(MASTER).workers(FIRST, SECOND));
+        cluster = layout == Layout.BINARIES ? small.with(c -> c.programs(Built.PROGRAMS)) : small;
+        fleet = Built.fleet(cluster, HOSTS);
+        kha = Built.kha(fleet);
+    }
+
+    private SimulatedHost on(Host host) {
+        return fleet.host(host.name());
+    }
+
+    private void reboot(Host host) {
+        fleet.crash(on(host));
+        fleet.boot(on(host));
+    }
+
+    private static void says(Object said, String... words) {
+        Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), said::toString));
+    }
+
+    private void storesData(Host host) {
+        assertTrue(on(host).unit("iscsid.service").isActive());
+        assertTrue(on(host).modules().contains("iscsi_tcp"));
+        assertEquals(List.of("262144", "45"), List.of(on(host).sysctl(MAPS), on(host).sysctl(UDP)));
+    }
+
+    private List<String> ownFiles(Host host) {
+        return Stream.of("/etc", "/var/lib/kha")
+                .flatMap(top -> on(host).below(top).stream())
+                .filter(path -> path.contains("kha-system") || path.contains("sysctl-found"))
+                .toList();
+    }
+
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "BINARIES"})
+    void aPoolsSystemHoldsAndFollowsItsHosts(Layout layout) {
+        given(layout);
+        on(FIRST).sysctl(MAPS, "70000");
+        on(SPARE).write("/etc/os-release", "ID=rocky\nVERSION_ID=9.6\n");
+        var stored = cluster.with(c -> c.pools(STORAGE.hosts(List.of(FIRST, SPARE))));
+        Converged.to(kha, stored);
+        assertTrue(on(FIRST).installed("open-iscsi").installed());
+        assertTrue(on(SPARE).installed("iscsi-initiator-utils").installed());
+        assertFalse(on(SECOND).installed("open-iscsi").installed());
+        assertEquals(4, kha.plan(stored).executions());
+        reboot(FIRST);
+        storesData(FIRST);
+        storesData(SPARE);
+        Converged.check(kha, stored);
+
+        on(FIRST).sysctl(MAPS, "1");
+        on(FIRST).stop("iscsid.service");
+        on(FIRST).delete("/etc/modules-load.d/kha-system.conf");
+        says(
+                kha.verify(stored).findings(),
+                MAPS + " is 1, not 262144",
+                "iscsid.service does not run",
+                "a boot would not load");
+        Converged.to(kha, stored);
+
+        var moved = cluster.with(c -> c.pools(STORAGE.hosts(List.of(SECOND, SPARE))));
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(moved), op -> true);
+        Converged.check(kha, moved);
+        storesData(SECOND);
+        assertEquals("70000", on(FIRST).sysctl(MAPS));
+        assertEquals("1", on(FIRST).sysctl("vm.overcommit_memory"), "the kubelet needs it");
+        assertTrue(on(FIRST).unit("iscsid.service").isActive(), "volumes may still need it");
+        assertEquals(List.of(), ownFiles(FIRST));
+    }
+
+    @Test
+    void aResetTakesItBack() {
+        given(Layout.STACKED);
+        var stored = cluster.with(c -> c.pools(STORAGE));
+        Converged.to(kha, stored);
+        assertEquals(3, ownFiles(FIRST).size());
+        kha.apply(kha.resetCluster(cluster)).orThrow();
+        assertEquals(List.of(), ownFiles(FIRST));
+        assertEquals("65530", on(FIRST).sysctl(MAPS));
+        assertTrue(NeededPackages.byFamily(stored).get("rhel").containsKey("iscsi-initiator-utils"));
+        assertFalse(NeededPackages.byFamily(stored).get("rhel").containsKey("open-iscsi"));
+    }
+
+    private Plan plan(UnaryOperator<OperatingSystem> system) {
+        return kha.plan(cluster.with(c -> c.pools(POOL.system(system))));
+    }
+
+    @Test
+    void whatDoesNotExistIsNamedAndCanBeDropped() {
+        given(Layout.STACKED);
+        says(plan(s -> s.modules("iscsi_tpc")).errors(), "the running kernel has no module iscsi_tpc");
+        says(plan(s -> s.services("iscsi-d")).errors(), "the host has no unit iscsi-d.service");
+        Map.of(
+                        "Unable to locate package nfs-comon", plan(s -> s.packages("nfs-comon")),
+                        "no setting /proc/sys/vm/most_maps", plan(s -> s.sysctl(Map.of("vm.most_maps", "1"))))
+                .forEach((said, plan) -> says(assertInstanceOf(Outcome.Failed.class, kha.apply(plan)), said));
+        Converged.to(kha, cluster);
+        assertEquals(List.of(), ownFiles(FIRST));
+    }
+
+    /** Applies a definition, and returns the hosts that its plan drains. */
+    private List<Host> drained(Cluster wanted) {
+        return Converged.to(kha, wanted).steps().stream()
+                .filter(step -> step.ops().stream()
+                        .anyMatch(op -> op.with().getOrDefault("unit", "").equals("drain")))
+                .map(PlannedStep::host)
+                .map(wanted::host)
+                .toList();
+    }
+
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "BINARIES"})
+    void staticPoliciesChangeOnDrainedNodes(Layout layout) {
+        given(layout);
+        var pinned = cluster.with(c -> c.pools(POOL.kubelet(PINNED)));
+        assertEquals(List.of(FIRST), drained(pinned));
+        says(on(FIRST).text("/var/lib/kubelet/cpu_manager_state"), "static");
+        assertFalse(on(FIRST).file(KubeletState.DROP_IN).exists());
+        assertEquals(List.of(), drained(pinned.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 50))))));
+        assertEquals(List.of(FIRST), drained(pinned.with(c -> c.pools(
+                        POOL.kubelet(PINNED).kubeletArgs(Map.of("reserved-cpus", "1")))
+                .kubeadm(k -> k.kubelet(Map.of("maxPods", 50))))));
+        // With kubeadm, the worker takes the cluster's changed fields from the master.
+        assertEquals(layout == Layout.BINARIES ? List.of(FIRST) : List.of(MASTER, FIRST), drained(cluster));
+
+        var all = cluster.with(
+                c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("memory-manager-policy", "Static"))));
+        assertEquals(List.of(MASTER, FIRST, SECOND), drained(all));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource(names = {"STACKED", "BINARIES"})
+    void aChangeOfAllNodesGoesOnAfterEachFailure(Layout layout) {
+        given(layout);
+        var pinned = cluster.with(c -> c.kubeadm(k -> k.kubelet(PINNED)));
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(pinned), op -> true);
+        Converged.check(kha, pinned);
+        says(on(SECOND).text("/var/lib/kubelet/cpu_manager_state"), "static");
+    }
+
+    @Test
+    @Tag("slow")
+    void oneOfThreeMastersGoesOnAfterItsRestart() {
+        var three = Layout.STACKED.cluster(folder);
+        fleet = Built.fleet(three);
+        kha = Built.kha(fleet);
+        var pinned = three.with(c -> c.pools(Pool.masters().kubelet(PINNED)));
+        Converged.stumblingEverywhere(
+                kha,
+                fleet,
+                kha.plan(pinned),
+                op -> op instanceof Op.Exec run && run.argv().contains("uncordon"));
+        Converged.check(kha, pinned);
+    }
+
+    @Test
+    void anotherRestartOfTheKubeletComesApart() {
+        given(Layout.STACKED);
+        says(
+                kha.plan(cluster.with(
+                                c -> c.kubeadm(k -> k.kubelet(PINNED)).pki(p -> p.kubeletServingCertificates(true))))
+                        .errors(),
+                "starts the kubelet without a drain");
+    }
+}
