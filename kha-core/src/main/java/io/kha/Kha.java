@@ -20,7 +20,6 @@ import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.StandardChecks;
 import io.kha.internal.recipe.node.PoolsCheck;
 import io.kha.internal.recipe.rotation.RotationRecipe;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -317,11 +316,7 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if a host did not answer or refused, with the reasons; the other hosts were taken over
      */
     public synchronized void takeOver(Cluster cluster) {
-        var silent = calls.run(() -> TakeOver.of(engine, resources.resolved(cluster)));
-        if (!silent.isEmpty()) {
-            throw new KhaException("some hosts were not taken over: " + String.join("; ", silent)
-                    + ": make them reachable, then " + Remedy.TAKE_OVER_AGAIN.in(cluster));
-        }
+        TakeOver.requireNone(calls.run(() -> TakeOver.of(engine, resources.resolved(cluster))), cluster);
     }
 
     /**

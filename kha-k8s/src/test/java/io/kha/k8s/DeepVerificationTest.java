@@ -165,6 +165,12 @@ class DeepVerificationTest {
     }
 
     @Test
+    void noPodStartsInAnotherCluster() {
+        fleet.host("m1").write("/var/lib/kha/cluster", "other\n");
+        says("could not be made: a master belongs to another cluster", finds("deep/pods"));
+    }
+
+    @Test
     void withoutAnApiNothingIsTried() {
         fleet.crash(fleet.host("m1"));
         says("the checks with pods could not be made", kha.verifyDeeply(cluster));

@@ -6,6 +6,7 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostLocks;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.remedy.Remedy;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -33,5 +34,13 @@ public final class TakeOver {
                 .filter(host -> !cluster.leaving().contains(host) || Ownership.isOurs(host, fleet))
                 .toList();
         return new HostLocks(engine.connections()).takeOver(hosts);
+    }
+
+    /** Throws if {@link #of} has failed on any host. */
+    public static void requireNone(List<String> failed, Cluster cluster) {
+        if (!failed.isEmpty()) {
+            throw new KhaException("some hosts were not taken over: " + String.join("; ", failed)
+                    + ": make them reachable, then " + Remedy.TAKE_OVER_AGAIN.in(cluster));
+        }
     }
 }
