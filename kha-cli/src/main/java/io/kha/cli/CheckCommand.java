@@ -2,7 +2,6 @@ package io.kha.cli;
 
 import io.kha.Cluster;
 import io.kha.Kha;
-import java.util.Map;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -18,11 +17,6 @@ final class CheckCommand extends ClusterCommand {
 
     @Override
     int run(Kha kha, Cluster cluster) {
-        var report = kha.checkHosts(cluster);
-        result(
-                report,
-                () -> document(
-                        Map.of("healthy", report.healthy(), "checks", report.checks(), "findings", report.findings())));
-        return report.healthy() ? Main.DONE : Main.DIFFERS;
+        return reported(kha.checkHosts(cluster));
     }
 }

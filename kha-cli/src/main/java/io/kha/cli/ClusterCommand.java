@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Kha;
 import io.kha.Plan;
+import io.kha.Report;
 import io.kha.RunEvent;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -103,6 +105,15 @@ abstract class ClusterCommand extends Subcommand {
 
     final void result(Object text, Supplier<String> document) {
         verbatim(terminal().shown(text), document);
+    }
+
+    /** Prints a report, and returns its exit code. */
+    final int reported(Report report) {
+        result(
+                report,
+                () -> document(
+                        Map.of("healthy", report.healthy(), "checks", report.checks(), "findings", report.findings())));
+        return report.healthy() ? Main.DONE : Main.DIFFERS;
     }
 
     /** For a result with lines that must stay whole. */

@@ -2,7 +2,6 @@ package io.kha.cli;
 
 import io.kha.Cluster;
 import io.kha.Kha;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,11 +18,6 @@ final class Verify extends ClusterCommand {
 
     @Override
     int run(Kha kha, Cluster cluster) {
-        var report = deep ? kha.verifyDeeply(cluster) : kha.verify(cluster);
-        result(
-                report,
-                () -> document(
-                        Map.of("healthy", report.healthy(), "checks", report.checks(), "findings", report.findings())));
-        return report.healthy() ? Main.DONE : Main.DIFFERS;
+        return reported(deep ? kha.verifyDeeply(cluster) : kha.verify(cluster));
     }
 }

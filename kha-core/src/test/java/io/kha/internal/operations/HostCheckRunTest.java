@@ -91,6 +91,13 @@ class HostCheckRunTest {
     }
 
     @Test
+    void aHostWithASmallerMtuGetsAWarning() {
+        var fleet = SimulatedFleet.of(CLUSTER);
+        fleet.host("ip-10-0-0-5").write("/sys/class/net/eth0/mtu", "1400\n");
+        assertEquals(List.of("WARNING network/mtu ip-10-0-0-5"), check(fleet, CLUSTER));
+    }
+
+    @Test
     void eachRoleNeedsItsPorts() {
         assertEquals("6/2379 6/2380 6/6443 6/8443 112/0 6/10250 17/8472", needs(CLUSTER, 1, 2, 0));
         assertEquals("6/6443 6/8443 6/10250 17/8472", needs(CLUSTER, 4, 1, 0));
