@@ -160,7 +160,7 @@ final class SampleOperations {
         var fleet = fleet();
         try (var kha = over(fleet)) {
             apply(kha, kha.plan(packaged));
-            add(kha.plan(packaged.with(c -> c.kubernetes("1.37.0"))));
+            add(kha.plan(packaged.with(c -> c.kubernetes("1.37.0").kubeadm(k -> k.timeout(Duration.ofMinutes(15))))));
             fleet.host(WORKER.name()).write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--max-pods=50\n");
             add(kha.plan(packaged.with(c -> c.kubernetes("1.37.0").programs(Programs.folder(folder)))));
             add(kha.plan(packaged.with(c -> c.maintenance(m -> m.hostUpdate("first")))));
