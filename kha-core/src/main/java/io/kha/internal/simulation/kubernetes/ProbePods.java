@@ -77,10 +77,11 @@ public record ProbePods(SimulatedFleet fleet, ApiObjects objects) {
                         : signal + probe(node, words.subList(words.lastIndexOf("probe") + 2, words.size())));
     }
 
+    /** On a simulated kernel that lacks the setting, a test can write its file. */
     private static boolean forbidsSignals(SimulatedHost node) {
-        return node.text("/proc/sys/kernel/apparmor_restrict_unprivileged_unconfined")
-                        .startsWith("1")
-                && node.below("/etc/apparmor.d").stream().noneMatch(path -> path.contains("containerd"));
+        var name = "apparmor_restrict_unprivileged_unconfined";
+        var setting = node.sysctl("kernel." + name);
+        return (setting.isEmpty() ? node.text("/proc/sys/kernel/" + name) : setting).startsWith("1");
     }
 
     private String probe(SimulatedHost node, List<String> arguments) {
