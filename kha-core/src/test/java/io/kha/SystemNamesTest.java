@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.internal.model.PortRange;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,15 @@ class SystemNamesTest {
                 Map.of("vm.swappiness", "1", "kernel.panic", "10"),
                 cluster.node(WORKER).system().sysctl());
         assertEquals(cluster.system(), cluster.node(cluster.host("m1")).system());
+    }
+
+    @Test
+    void theManualsExampleHasStorageInOnePool() throws IOException {
+        var cluster = Definition.parse(
+                Files.readString(Path.of("..", "docs", "system.md")).split("```(yaml)?", -1)[1]);
+        var system = cluster.node(cluster.workers().get(0)).system();
+        assertEquals(List.of("nfs-utils", "iscsi-initiator-utils"), system.rhelPackages());
+        assertEquals(Map.of("fs.inotify.max_user_instances", "8192"), system.sysctl());
     }
 
     @Test

@@ -156,10 +156,10 @@ class HostsForWorkloadsTest {
         given(Layout.STACKED);
         says(plan(s -> s.modules("iscsi_tpc")).errors(), "the running kernel has no module iscsi_tpc");
         says(plan(s -> s.services("iscsi-d")).errors(), "the host has no unit iscsi-d.service");
-        Map.of(
-                        "Unable to locate package nfs-comon", plan(s -> s.packages("nfs-comon")),
-                        "no setting /proc/sys/vm/most_maps", plan(s -> s.sysctl(Map.of("vm.most_maps", "1"))))
-                .forEach((said, plan) -> says(assertInstanceOf(Outcome.Failed.class, kha.apply(plan)), said));
+        var noPackage = kha.apply(plan(s -> s.packages("nfs-comon")));
+        says(assertInstanceOf(Outcome.Failed.class, noPackage), "Unable to locate package nfs-comon");
+        var noSetting = kha.apply(plan(s -> s.sysctl(Map.of("vm.most_maps", "1"))));
+        says(assertInstanceOf(Outcome.Failed.class, noSetting), "no setting /proc/sys/vm/most_maps");
         Converged.to(kha, cluster);
         assertEquals(List.of(), ownFiles(FIRST));
     }
