@@ -146,10 +146,10 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
         ops.addAll(shim.getOrDefault(false, List.of()));
         ops.addAll(unitFiles(seen, sent));
         ops.addAll(shim.getOrDefault(true, List.of()));
-        if (needsDrain(seen) && sent.hasFormat4()) {
+        ops.add(new Op.Unit(SERVICE, Op.Unit.Action.RELOAD));
+        if (needsDrain(seen) && sent.hasFormat4()) { // only now: a package's containerd may not read that format
             ops.addAll(inFormat4(seen, fleet));
         }
-        ops.add(new Op.Unit(SERVICE, Op.Unit.Action.RELOAD));
         if (seen.unit(SERVICE).isActive()) {
             ops.addAll(NeededOps.unmasked(seen, SERVICE));
             ops.add(new Op.Unit(SERVICE, Op.Unit.Action.RESTART));

@@ -1,11 +1,12 @@
 # plan: restart containerd if it runs and takes its configuration; containers run on
-state=$(systemctl show -p ActiveState -p KillMode containerd.service)
+state=$(systemctl show -p ActiveState -p KillMode -p NeedDaemonReload containerd.service)
 [[ $state = *ActiveState=active* ]] || exit 0
 said=$(containerd config dump 2>&1 >/dev/null) || fail "containerd runs on as it was, because it refuses its configuration: $said"
 if [[ $state != *KillMode=process* ]]; then
   tasks=$(ctr -n k8s.io tasks ls -q)
   [ -z "$tasks" ] || fail "containerd runs on as it was, because its unit would end the pods with it: give the unit KillMode=process"
 fi
+[[ $state != *NeedDaemonReload=yes* ]] || systemctl daemon-reload # the former unit may start an older program
 systemctl reset-failed containerd.service
 systemctl restart containerd.service
 # containerd also starts with settings that keep its plugins for Kubernetes from loading.
