@@ -62,7 +62,7 @@ class PredictionTest {
     void whatThePlanSaysIsWhatTheHostsHaveDone() throws Exception {
         comesTrue(
                 new Lab().cluster,
-                "{api=2, await=10, mkdir=3, module=8, packages=19, remove=7, run=8, sysctl=12, unit=69, write=151}",
+                "{api=2, await=10, mkdir=3, module=8, packages=19, remove=7, run=28, sysctl=12, unit=69, write=151}",
                 93);
     }
 
@@ -78,7 +78,7 @@ class PredictionTest {
                 .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         comesTrue(
                 cluster,
-                "{api=2, await=10, container=6, mkdir=3, module=8, packages=16, remove=6, run=8, sysctl=12, unit=45, write=139}",
+                "{api=2, await=10, container=6, mkdir=3, module=8, packages=16, remove=6, run=28, sysctl=12, unit=45, write=139}",
                 80);
     }
 

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.host.SysctlFiles;
 import io.kha.internal.step.NamedStep;
@@ -19,6 +20,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
+import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -36,6 +38,12 @@ public final class SystemSysctl extends NamedStep {
     private static final Read.File FOUND = Read.text(Notes.SYSCTL_FOUND);
     static final List<Read<?>> UNDO_READS = List.of(FILE, FOUND, Read.file(FILE.path()), Read.file(FOUND.path()));
 
+    /**
+     * Where this is 1, as on Ubuntu 26.04, AppArmor gives containers a label to which containerd's profile allows no signals
+     * (containerd/containerd#14485). So nodes get 0, unless the definition has a value.
+     */
+    private static final Read.Sysctl APPARMOR = new Read.Sysctl("kernel.apparmor_restrict_unprivileged_unconfined");
+
     /** Packages and modules of the same apply can add settings and change them. */
     private static final Cells.Cell<String> AT_APPLY =
             new Cells.Cell<>("sysctl-found", "the kernel's values before the change", making -> "");
@@ -47,6 +55,7 @@ public final class SystemSysctl extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(UNDO_READS);
+        reads.add(APPARMOR);
         scope.cluster()
                 .node(scope.host())
                 .system()
@@ -60,18 +69,27 @@ public final class SystemSysctl extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var wanted = new TreeMap<>(fleet.cluster().node(seen.host()).system().sysctl());
         wanted.replaceAll((name, value) -> value.strip());
+        var noted = found(seen);
+        if (fleet.cluster().runtime().engine() == Engine.CONTAINERD
+                && Where.isNode(fleet.cluster(), seen.host())
+                && (noted.getOrDefault(APPARMOR.key(), "").equals("1")
+                        || seen.get(APPARMOR).equals("1"))) {
+            wanted.putIfAbsent(APPARMOR.key(), "0");
+        }
         var overridden = wanted.isEmpty() ? Optional.<Decision>empty() : overridden(wanted, seen, fleet.cluster());
         if (overridden.isPresent()) {
             return overridden.get();
         }
-        var noted = found(seen);
         var found = new TreeMap<String, String>();
         var reasons = new ArrayList<String>();
         var changes = new ArrayList<Op>();
         wanted.forEach((name, value) -> {
             var now = words(seen.get(new Read.Sysctl(name)));
             found.put(name, noted.getOrDefault(name, now));
-            if (!now.equals(words(value))) {
+            if (name.equals(APPARMOR.key()) && now.equals("1") && value.equals("0")) {
+                reasons.add("with " + name + " = 1, AppArmor keeps a container's processes from signalling each other;"
+                        + " containers that run already are mended by their next start");
+            } else if (!now.equals(words(value))) {
                 reasons.add(name + " is " + (now.isEmpty() ? "not set" : now) + ", not " + value);
             }
             if (!now.equals(words(value)) || !noted.containsKey(name)) {

@@ -1,0 +1,10 @@
+given: {m1: {sysctls: {kernel.apparmor_restrict_unprivileged_unconfined: "1"}}}
+expect:
+  change: with kernel.apparmor_restrict_unprivileged_unconfined = 1, AppArmor keeps a container's processes from signalling each other; containers that run already are mended by their next start
+  ops:
+    - write /var/lib/kha/settings/sysctl-found 0600
+    - sysctl kernel.apparmor_restrict_unprivileged_unconfined=0
+    - write /etc/sysctl.d/zz-kha-system.conf 0644
+  contents:
+    /etc/sysctl.d/zz-kha-system.conf: [kernel.apparmor_restrict_unprivileged_unconfined = 0]
+  later: [/var/lib/kha/settings/sysctl-found]
