@@ -52,6 +52,8 @@ rpmrun() {
 
 # Removes the keys of the source from rpm's own, so that they are read again: a key that had expired and lives longer now stays expired there.
 forgotten() {
+    # From release 10 on, dnf needs no gpg, so a host may have none.
+    command -v gpg >/dev/null || proxied "$dnf" -y --setopt='*.skip_if_unavailable=1' --setopt=install_weak_deps=0 install gnupg2 </dev/null >/dev/null 2>&1
     for f in $(sed -n 's,^gpgkey=file://,,p' "$source"); do
         for k in $(gpg --show-keys --with-colons "$f" 2>/dev/null | sed -n 's/^pub:[^:]*:[^:]*:[^:]*:........\([^:]*\):.*/\1/p' | tr A-F a-f); do
             rpm -e --allmatches "gpg-pubkey-$k" && return

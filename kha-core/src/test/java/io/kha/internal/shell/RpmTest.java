@@ -56,6 +56,16 @@ class RpmTest {
     }
 
     @Test
+    void aHostWithoutGpgGetsItToReadTheKey() throws Exception {
+        var said = Functions.said(Script.text("rpm")
+                + DNF.replace("*) builtin", "'-v gpg') false ;; *) builtin")
+                        .replace(
+                                "SAYING",
+                                "grep -q ^rpm \"$W/said\" || { echo 'Signature verification failed'; return 1; }"));
+        assertEquals(List.of("dnf install gnupg2", "rpm -e --allmatches gpg-pubkey-9a296436"), said.subList(1, 3));
+    }
+
+    @Test
     void whoHoldsTheLockIsNamed() throws Exception {
         assertEquals(
                 List.of("Waiting for process with pid 1 to finish.", "status 137"),
