@@ -50,7 +50,10 @@ final class DiskSpace {
     private static Read.Command data(Host host, Cluster cluster) {
         var folders = new ArrayList<String>();
         if (Where.isNode(cluster, host)) {
-            folders.add(cluster.runtime().engine() == Engine.DOCKER ? "/var/lib/docker" : "/var/lib/containerd");
+            folders.add(
+                    cluster.runtime().engine() == Engine.DOCKER
+                            ? "/var/lib/docker"
+                            : cluster.node(host).system().containerd().root().orElse("/var/lib/containerd"));
             folders.add(cluster.kubeadm()
                     .extraArgs(Kubeadm.Component.KUBELET)
                     .getOrDefault("root-dir", "/var/lib/kubelet"));
