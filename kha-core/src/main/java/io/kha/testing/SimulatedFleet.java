@@ -9,6 +9,7 @@ import io.kha.internal.simulation.faults.Faults;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.Files;
 import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.Portrait;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.kubernetes.Vips;
@@ -78,6 +79,11 @@ public final class SimulatedFleet implements Transport {
         cluster.dualStack().ifPresent(dual -> cluster.hosts()
                 .forEach(host -> dual.addressOf(host).ifPresent(fleet.host(host.name())::addAddress)));
         return fleet;
+    }
+
+    /** The names that {@link SimulatedHost#portrait} takes. Later versions may know more. */
+    public static List<String> portraits() {
+        return Portrait.names();
     }
 
     /**
@@ -177,7 +183,7 @@ public final class SimulatedFleet implements Transport {
         });
     }
 
-    /** The host comes up: kernel settings, modules, enabled units and containers as its files say. */
+    /** The host comes up: kernel settings, modules, swap, what cloud-init writes, enabled units and containers as its files say. */
     public void boot(SimulatedHost host) {
         changing(() -> {
             if (!host.parts().up) {

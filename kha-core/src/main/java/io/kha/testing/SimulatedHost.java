@@ -4,6 +4,8 @@ import io.kha.Host;
 import io.kha.internal.simulation.host.Files;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.Portrait;
+import io.kha.internal.simulation.scripts.RedHatPrograms;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.transport.ContainerState;
@@ -271,6 +273,18 @@ public final class SimulatedHost {
     /** Gives it another processor than x86_64, named as {@code uname -m} prints it. Programs with the ELF header of another one do not start. */
     public void machine(String machine) {
         fleet.changing(() -> parts.machine = machine);
+    }
+
+    /**
+     * Makes a bare host a fresh machine of a distribution, as its installer or its cloud image leaves it, and boots it.
+     *
+     * @param name one of {@link SimulatedFleet#portraits()}, such as {@code ubuntu-24.04-cloud}
+     * @throws IllegalArgumentException if there is no such portrait
+     */
+    public void portrait(String name) {
+        var portrait = Portrait.named(name);
+        RedHatPrograms.register(fleet);
+        fleet.changing(() -> portrait.install(this));
     }
 
     HostParts parts() {

@@ -83,6 +83,17 @@ class ProgramTest {
     }
     // end::dead[]
 
+    // tag::portrait[]
+    @Test
+    void theClusterIsBuiltOnRocky() {
+        fleet.hosts().forEach(host -> host.portrait("rocky-9-installer"));
+        try (var kha = Kha.over(fleet)) {
+            kha.apply(kha.plan(cluster)).orThrow();
+            assertTrue(kha.plan(cluster).isUpToDate());
+        }
+    }
+    // end::portrait[]
+
     // tag::api[]
     @Test
     void aNamespaceIsMade() throws ApiException {

@@ -23,12 +23,12 @@ public final class Defaults {
                 (host, argv, input) -> Program.ok(
                         argv.contains("-m")
                                 ? HostParts.of(host).machine + "\n"
-                                : argv.contains("-r") ? "6.1.0-28-amd64\n" : "Linux\n"));
+                                : argv.contains("-r") ? HostParts.of(host).kernel.release + "\n" : "Linux\n"));
         fleet.program(
                 "modprobe",
                 (host, argv, input) -> argv.contains("--verbose")
                         ? HostParts.of(host).kernel.toLoad(argv.get(argv.size() - 1))
-                        : Program.ok(""));
+                        : Program.failed(HostParts.of(host).kernel.has(argv.get(argv.size() - 1)) ? 0 : 1, ""));
         fleet.program("yum", (host, argv, input) -> Program.ok("Complete!\n"));
         Accounts.register(fleet);
         fleet.program("grep", Defaults::grep);
@@ -76,9 +76,13 @@ public final class Defaults {
 
     private static CommandAnswer df(SimulatedHost host, List<String> argv, byte[] input) {
         var out = new StringBuilder("Filesystem     1024-blocks    Used Available Capacity Mounted on\n");
-        argv.stream().filter(a -> a.startsWith("/")).forEach(a -> out.append("/dev/vda1         41152736 4108120  ")
-                .append(host.diskFull() ? "0" : "34921880")
-                .append("      11% /\n"));
+        var parts = HostParts.of(host);
+        long free = host.diskFull() ? 0 : parts.freeKib;
+        long used = parts.diskKib - free;
+        argv.stream()
+                .filter(a -> a.startsWith("/"))
+                .forEach(a -> out.append("/dev/vda1 " + parts.diskKib + " " + used + " " + free + " "
+                        + used * 100 / parts.diskKib + "% /\n"));
         return Program.ok(out.toString());
     }
 

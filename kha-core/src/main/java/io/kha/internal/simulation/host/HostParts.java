@@ -61,6 +61,11 @@ public final class HostParts {
 
     public String machine = "x86_64";
 
+    /** The size of its disk, and what is free of that unless the disk is full. */
+    long diskKib = 41_152_736;
+
+    long freeKib = 34_921_880;
+
     public Duration skew = Duration.ZERO;
 
     /** Whether the kubelet has started since the API was last looked at: only then does it register its node. */
@@ -146,6 +151,7 @@ public final class HostParts {
         up = true;
         boots++;
         kernel.boot();
+        new Boot(files, kernel, units).run();
         units.boot();
         containers.boot();
     }

@@ -48,6 +48,14 @@ public final class Kernel {
             "nf_conntrack",
             Map.of("net.netfilter.nf_conntrack_max", "262144", "net.netfilter.nf_conntrack_udp_timeout", "30"));
 
+    String release = "6.1.0-28-amd64";
+
+    /** The settings with which it boots. */
+    final Map<String, String> defaults = new TreeMap<>(DEFAULTS);
+
+    /** The modules that are there only once a package has brought their file. */
+    final Map<String, String> packaged = new TreeMap<>();
+
     private final String hostname;
     private final Files files;
     private final TreeMap<String, String> settings = new TreeMap<>(DEFAULTS);
@@ -76,9 +84,14 @@ public final class Kernel {
         return new TreeSet<>(modules);
     }
 
+    boolean has(String module) {
+        var file = packaged.get(module);
+        return MODULES.matcher(module).matches() && (file == null || files.isFile(file));
+    }
+
     /** What {@code modprobe --dry-run --verbose} says. */
     CommandAnswer toLoad(String module) {
-        return MODULES.matcher(module).matches()
+        return has(module)
                 ? Program.ok(modules.contains(module) ? "" : "insmod " + module + ".ko\n")
                 : Program.failed(1, "modprobe: FATAL: Module " + module + " not found\n");
     }
@@ -94,9 +107,9 @@ public final class Kernel {
     }
 
     public void load(String module) {
-        if (!MODULES.matcher(module).matches()) {
+        if (!has(module)) {
             throw new OpFailure(
-                    1, "modprobe: FATAL: Module " + module + " not found in directory /lib/modules/6.1.0-28-amd64");
+                    1, "modprobe: FATAL: Module " + module + " not found in directory /lib/modules/" + release);
         }
         if (modules.add(module)) {
             settings.putAll(BY_MODULE.getOrDefault(module, Map.of()));
@@ -107,7 +120,7 @@ public final class Kernel {
     void boot() {
         modules.clear();
         settings.clear();
-        settings.putAll(DEFAULTS);
+        settings.putAll(defaults);
         lines("/etc/modules-load.d").forEach(this::load);
         withPaths(new SysctlFiles(files.listed())::apply);
     }

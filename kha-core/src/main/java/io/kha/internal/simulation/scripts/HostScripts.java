@@ -118,6 +118,7 @@ final class HostScripts implements Program {
             case "etcd-flags" -> new ChangeScripts(host).manifest(input, "etcd");
             case "etcd-patches" -> new ChangeScripts(host).patchEtcd(input);
             case "etcd-user" -> Accounts.setStackedUser(host, arguments.get(0));
+            case "distrust" -> RedHatPrograms.distrust(host, arguments);
             case "pull-etcd" -> EtcdReleases.pull(host, arguments);
             case "etcd-space" -> {
                 return EtcdSpace.makeRoom(host, arguments);
