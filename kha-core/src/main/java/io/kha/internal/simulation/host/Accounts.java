@@ -72,8 +72,9 @@ public final class Accounts {
                 .collect(Collectors.joining());
     }
 
-    /** Runs a unit's chmod and chown before its start. */
+    /** Runs a unit's rm, chmod and chown before its start. */
     static void beforeStart(SimulatedHost host, UnitFile unit) {
+        unit.removedBeforeStart().forEach(host::delete);
         unit.all("ExecStartPre").stream()
                 .filter(command -> command.matches("-/bin/ch(mod|own) .*"))
                 .forEach(command -> change(host, UnitFile.words(command)));

@@ -94,4 +94,12 @@ public final class UnitFile {
         }
         return words;
     }
+
+    /** The files that the unit deletes before each start. */
+    List<String> removedBeforeStart() {
+        return all("ExecStartPre").stream()
+                .filter(command -> command.startsWith("/bin/rm -f "))
+                .flatMap(command -> words(command).stream().skip(2))
+                .toList();
+    }
 }

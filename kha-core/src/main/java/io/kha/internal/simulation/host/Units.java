@@ -219,9 +219,6 @@ public final class Units {
             environment.put(Accounts.USER, unit.last("User"));
         }
         Accounts.beforeStart(host, unit);
-        unit.all("ExecStartPre").stream()
-                .filter(command -> command.startsWith("/bin/rm -f "))
-                .forEach(command -> UnitFile.words(command).stream().skip(2).forEach(host::delete));
         var argv = unit.argv(environment);
         var complete = unit.all("EnvironmentFile").stream().allMatch(f -> f.startsWith("-") || files.isFile(f));
         if (!complete
