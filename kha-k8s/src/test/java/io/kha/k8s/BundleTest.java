@@ -335,7 +335,7 @@ class BundleTest {
                     .downloads(d -> d.digest("dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet", "0".repeat(64))));
             fails(
                     () -> kha.plan(more),
-                    "lacks helm 4.3.0 for amd64",
+                    "lacks helm 4.3.2 for amd64",
                     "not the pinned 000",
                     "lacks the image " + image("flannel:1"),
                     "lacks the chart");
@@ -363,7 +363,7 @@ class BundleTest {
         var fleet = SimulatedFleet.of(cluster);
         fleet.realDownloads();
         try (var kha = kha(fleet)) {
-            fails(() -> kha.plan(cluster.with(c -> c.downloads(d -> d.version("runc", "1.5.2")))), "lacks runc 1.5.2");
+            fails(() -> kha.plan(cluster.with(c -> c.downloads(d -> d.version("runc", "1.5.3")))), "lacks runc 1.5.3");
             Converged.to(kha, cluster);
             assertTrue(fleet.host("w").text("/usr/local/sbin/runc").endsWith("1.4.3/amd64\n"));
             assertTrue(fleet.host("w").text("/var/lib/kha/containerd").contains("runc 1.4.3 "));

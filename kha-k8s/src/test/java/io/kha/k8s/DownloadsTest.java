@@ -248,7 +248,7 @@ class DownloadsTest {
             assertTrue(plan.diff().contains("/usr/local/lib/kha/helm"));
             assertFalse(plan.toJson().contains("opensesame"));
         }
-        assertEquals(List.of("get.helm.sh/helm-v4.3.0-linux-arm64.tar.gz"), asked("helm"));
+        assertEquals(List.of("get.helm.sh/helm-v4.3.2-linux-arm64.tar.gz"), asked("helm"));
         assertEquals(1, asked("etcd").size());
         assertEquals(List.of(), asked("dl.k8s.io"));
         assertEquals(Set.of("Basic a2hhOm9wZW5zZXNhbWU="), Set.copyOf(site.logins));

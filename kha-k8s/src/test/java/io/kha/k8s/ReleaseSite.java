@@ -60,8 +60,8 @@ final class ReleaseSite implements AutoCloseable {
                     "github.com/containernetworking/plugins/releases/download/v1.9.1/cni-plugins-linux-%s-v1.9.1.tgz",
                     "github.com/containerd/containerd/releases/download/v2.3.4/containerd-static-2.3.4-linux-%s.tar.gz",
                     "github.com/opencontainers/runc/releases/download/v1.4.3/runc.%s",
-                    "github.com/opencontainers/runc/releases/download/v1.5.2/runc.%s",
-                    "get.helm.sh/helm-v4.3.0-linux-%s.tar.gz",
+                    "github.com/opencontainers/runc/releases/download/v1.5.3/runc.%s",
+                    "get.helm.sh/helm-v4.3.2-linux-%s.tar.gz",
                     "get.helm.sh/helm-v4.2.0-linux-%s.tar.gz")) {
                 var id = file.replace("%s", a);
                 with = with.digest(id, Digests.sha256(file(id)));

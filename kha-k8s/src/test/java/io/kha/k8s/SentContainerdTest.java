@@ -164,12 +164,12 @@ class SentContainerdTest extends WithSnapshots {
 
         var plan = kha.plan(cluster);
         assertTrue(plan.isUpToDate());
-        says("runc 1.4.3 from an earlier kha stays, although kha now chooses 1.5.2", plan.problems());
+        says("runc 1.4.3 from an earlier kha stays, although kha now chooses 1.5.3", plan.problems());
         assertEquals(List.of(), kha.verify(cluster).findings());
         cluster = sixLines("1.34.3", 2);
         assertEquals(List.of(2), hostsOf(kha.plan(cluster), "runtime/programs"));
         cluster = sixLines("1.34.3", 1);
-        assertEquals(List.of(0, 1), hostsOf(kha.plan(withRunc("1.5.2")), "upgrade/containerd"));
+        assertEquals(List.of(0, 1), hostsOf(kha.plan(withRunc("1.5.3")), "upgrade/containerd"));
 
         // There it starts no pod, so nothing has to be drained.
         asUbuntu2004(fleet, hosts.get(0).name());
@@ -177,7 +177,7 @@ class SentContainerdTest extends WithSnapshots {
                 "runc 1.4.3 starts no container on Ubuntu's kernel 5.4",
                 kha.plan(withRunc("1.4.3")).errors());
         assertEquals(List.of(0), hostsOf(Converged.to(kha, cluster), "runtime/programs"));
-        says("v1.5.2", host(0).text("/usr/local/sbin/runc"));
+        says("v1.5.3", host(0).text("/usr/local/sbin/runc"));
     }
 
     @Test
@@ -190,7 +190,7 @@ class SentContainerdTest extends WithSnapshots {
         assertEquals(
                 List.of(hosts.get(1).name()),
                 errors.stream().map(Problem::where).toList());
-        says("set .downloads(d -> d.version(\"runc\", \"1.5.2\"))", errors);
+        says("set .downloads(d -> d.version(\"runc\", \"1.5.3\"))", errors);
     }
 
     @Test

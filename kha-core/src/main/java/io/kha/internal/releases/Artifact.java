@@ -89,8 +89,8 @@ public enum Artifact {
             case CNI -> "1.9.1";
             case CRICTL -> "1." + kubernetes.minor() + ".0";
             case CONTAINERD -> kubernetes.atLeast(1, 30) ? "2.3.4" : "1.7.34";
-            case RUNC -> "1.5.2";
-            case HELM -> "4.3.0";
+            case RUNC -> "1.5.3";
+            case HELM -> "4.3.2";
             default -> kubernetes.toString();
         };
     }
@@ -98,8 +98,8 @@ public enum Artifact {
     /** The versions that earlier releases of kha chose in the place of this one, the newest first. Their bundles go on working, and nodes keep such a runtime. */
     List<String> earlierVersions(String chosen) {
         return switch (this + " " + chosen) {
-            case "runc 1.5.2" -> List.of("1.4.3");
-            case "helm 4.3.0" -> List.of("4.2.0");
+            case "runc 1.5.3" -> List.of("1.4.3");
+            case "helm 4.3.2" -> List.of("4.2.0");
             default -> List.of();
         };
     }

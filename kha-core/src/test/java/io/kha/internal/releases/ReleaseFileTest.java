@@ -100,7 +100,7 @@ class ReleaseFileTest {
     void runc() {
         published(
                 Artifact.RUNC,
-                "https://github.com/opencontainers/runc/releases/download/v1.5.2/",
+                "https://github.com/opencontainers/runc/releases/download/v1.5.3/",
                 "runc.arm64",
                 "runc.sha256sum",
                 "runc");
@@ -112,7 +112,7 @@ class ReleaseFileTest {
         published(
                 Artifact.HELM,
                 "https://get.helm.sh/",
-                "helm-v4.3.0-linux-arm64.tar.gz",
+                "helm-v4.3.2-linux-arm64.tar.gz",
                 "*.sha256sum",
                 "linux-arm64/helm");
     }
