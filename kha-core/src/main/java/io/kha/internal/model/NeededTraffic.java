@@ -11,8 +11,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The ports and protocols that a definition needs between its hosts. */
 public final class NeededTraffic {
@@ -20,7 +21,6 @@ public final class NeededTraffic {
     public static final int UDP = 17;
     private static final int IPIP = 4;
     private static final int VRRP = 112;
-    private static final Pattern OPEN_PORT = Pattern.compile("(\\d{1,5})(?:-\\d+)?/(tcp|udp)");
 
     /**
      * One kind of packets.
@@ -47,9 +47,11 @@ public final class NeededTraffic {
     private final List<IpFamily> both;
     private final List<IpFamily> first;
     private final Set<Host> nodes;
-    private final boolean networkKnown;
+    private final Cluster cluster;
+    private boolean networkKnown;
 
-    public NeededTraffic(Cluster cluster) {
+    private NeededTraffic(Cluster cluster) {
+        this.cluster = cluster;
         both = IpFamily.of(cluster);
         first = both.subList(0, 1);
         var masters = cluster.masters();
@@ -59,34 +61,54 @@ public final class NeededTraffic {
         add(TCP, cluster.etcd().clientPort(), "etcd", Lists.concat(flanneld ? nodes : masters, members), members);
         add(TCP, cluster.etcd().peerPort(), "etcd", members, members);
         add(TCP, cluster.kubeadm().bindPort(), "the apiserver", nodes, masters);
+    }
+
+    /** Only what etcd and the apiservers need. */
+    public static NeededTraffic ofServers(Cluster cluster) {
+        return new NeededTraffic(cluster);
+    }
+
+    public static NeededTraffic of(Cluster cluster) {
+        var traffic = ofServers(cluster);
+        traffic.addOthers();
+        return traffic;
+    }
+
+    private void addOthers() {
+        var masters = cluster.masters();
         cluster.endpoint().vip().ifPresent(vip -> {
             add(TCP, vip.port(), "the VIP's load balancer", nodes, masters);
             add(VRRP, 0, "the VIP's keepalived", masters, masters);
         });
-        add(TCP, 10250, "the kubelet", nodes, nodes);
+        addKubelets("the kubelet", first);
         int own = rules.size();
         addNetwork(cluster.network());
         networkKnown = rules.size() > own;
-        addOpenPorts(cluster);
+        // The ports of system are for anybody: the masters stand for their clients, and a first port for its range.
+        addEach(Set.copyOf(masters), cluster.hosts(), first, host -> cluster.node(host).system().ports().stream()
+                .flatMap(port -> PortRange.of(port).stream())
+                .map(port -> new Need(port.protocol().equals("tcp") ? TCP : UDP, port.first(), "a workload", false)));
     }
 
-    /** The ports of {@code system} are for anybody, so the masters stand for their clients, and a range's first port for the range. */
-    private void addOpenPorts(Cluster cluster) {
-        var hosts = new LinkedHashMap<Need, Set<Host>>();
-        for (var host : cluster.hosts()) {
-            var system = nodes.contains(host) ? cluster.node(host).system() : cluster.system();
-            system.ports().stream()
-                    .map(OPEN_PORT::matcher)
-                    .filter(Matcher::matches)
-                    .map(port -> new Need(
-                            port.group(2).equals("tcp") ? TCP : UDP,
-                            Integer.parseInt(port.group(1)),
-                            "a workload",
-                            false))
-                    .forEach(need ->
-                            hosts.computeIfAbsent(need, any -> new HashSet<>()).add(host));
-        }
-        hosts.forEach((need, to) -> rules.add(new Rule(need, Set.copyOf(cluster.masters()), to, first)));
+    /** The port at which a node's kubelet serves. */
+    public static int kubeletPort(Cluster cluster, Host node) {
+        var settings = cluster.node(node);
+        var port = settings.kubeletArgs()
+                .getOrDefault("port", "" + settings.kubelet().get("port"));
+        return port.matches("[1-9]\\d{0,4}") ? Integer.parseInt(port) : 10250;
+    }
+
+    private void addKubelets(String user, List<IpFamily> families) {
+        addEach(nodes, nodes, families, node -> Stream.of(new Need(TCP, kubeletPort(cluster, node), user, true)));
+    }
+
+    /** For ports that differ from host to host. */
+    private void addEach(
+            Set<Host> from, Collection<Host> hosts, List<IpFamily> families, Function<Host, Stream<Need>> needs) {
+        var to = new LinkedHashMap<Need, Set<Host>>();
+        hosts.forEach(host -> needs.apply(host).forEach(need -> to.computeIfAbsent(need, any -> new HashSet<>())
+                .add(host)));
+        to.forEach((need, its) -> rules.add(new Rule(need, from, its, families)));
     }
 
     /** What has to get from one host to another, at their addresses of a family. */
@@ -118,7 +140,7 @@ public final class NeededTraffic {
 
     /** Pods' packets go as they are, to any port. The kubelet's port stands for them. */
     private void addRouted() {
-        amongNodes(TCP, 10250, "the pods' routed network", both.subList(1, both.size()));
+        addKubelets("the pods' routed network", both.subList(1, both.size()));
     }
 
     /** Knows the usual settings of flannel, Calico and Cilium, in a manifest and in the values of a chart. */

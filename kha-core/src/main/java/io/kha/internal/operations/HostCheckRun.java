@@ -54,7 +54,7 @@ public final class HostCheckRun {
     }
 
     public Report run() throws InterruptedException {
-        var traffic = new NeededTraffic(cluster);
+        var traffic = NeededTraffic.of(cluster);
         var outgoing = by(Link::from, Link.among(cluster.hosts(), cluster, traffic));
         Function<Host, List<Link>> own = host -> firstOfEachFamily(outgoing.getOrDefault(host, List.of()));
         var folder = DiskTimes.folder(cluster);

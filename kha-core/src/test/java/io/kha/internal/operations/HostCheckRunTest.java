@@ -18,6 +18,7 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.recipe.diagnosis.DiskTimes;
 import io.kha.internal.recipe.diagnosis.Link;
+import io.kha.internal.recipe.diagnosis.LinkFaults;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
 import java.util.Collections;
@@ -48,14 +49,14 @@ class HostCheckRunTest {
 
     /** The protocols and ports from one host to another, by the last numbers of their addresses. */
     private static String needs(Cluster cluster, int from, int to, int family) {
-        return new NeededTraffic(cluster)
-                        .between(
-                                cluster.host("ip-10-0-0-" + from),
-                                cluster.host("ip-10-0-0-" + to),
-                                IpFamily.of(cluster).get(family))
-                        .stream()
-                        .map(need -> need.protocol() + "/" + need.port())
-                        .collect(Collectors.joining(" "));
+        return NeededTraffic.of(cluster)
+                .between(
+                        cluster.host("ip-10-0-0-" + from),
+                        cluster.host("ip-10-0-0-" + to),
+                        IpFamily.of(cluster).get(family))
+                .stream()
+                .map(need -> need.protocol() + "/" + need.port())
+                .collect(Collectors.joining(" "));
     }
 
     @Test
@@ -121,6 +122,37 @@ class HostCheckRunTest {
     }
 
     @Test
+    void aKubeletIsTriedAtItsOwnPort() {
+        var pooled = CLUSTER.with(c -> c.pools(
+                Pool.named("field").hosts("10.0.0.8").kubelet(Map.of("port", 11_250)),
+                Pool.named("flag").hosts("10.0.0.9").kubeletArgs(Map.of("port", "12250"))));
+        assertEquals("6/11250 17/8472", needs(pooled, 1, 8, 0));
+        assertEquals("6/12250 17/8472", needs(pooled, 8, 9, 0));
+        assertEquals("6/10250 17/8472", needs(pooled, 9, 4, 0));
+    }
+
+    @Test
+    void whatAWorkingNetworkMayHideIsOnlyAWarning() {
+        var cluster = CLUSTER.with(c -> c.network(Cni.bridge(PODS)).system(s -> s.ports("30053/udp")));
+        var link = Link.among(cluster.hosts(), cluster, NeededTraffic.of(cluster)).stream()
+                .filter(each -> each.target().equals("10.0.0.4"))
+                .findFirst()
+                .orElseThrow();
+        var faults = new LinkFaults();
+        faults.judge(
+                link,
+                Map.of("10.0.0.4 6/10250", "open"),
+                Map.of("10.0.0.1 6/10250", "60"),
+                false,
+                Map.of("10.0.0.1", 1500));
+        var found = faults.findings();
+        assertEquals(
+                List.of("WARNING network/ports", "WARNING network/mtu"),
+                found.stream().map(each -> each.severity() + " " + each.check()).toList());
+        assertTrue(found.get(0).remedy().contains("no Service or pod has taken this port"), found::toString);
+    }
+
+    @Test
     void aChartTellsItsNetworksPorts() {
         var chart = Chart.of("net", "https://helm.example.org", "cilium", "1.18.2")
                 .values(Map.of("tunnelProtocol", "geneve"));
@@ -165,7 +197,7 @@ class HostCheckRunTest {
     @Test
     void linksGrowAsTheHostsDoAndEachWorkerIsAtBothEnds() {
         var cluster = CLUSTER.with(c -> c.workers(Hosts.range("10.0.4.1", 200)));
-        var links = Link.among(cluster.hosts(), cluster, new NeededTraffic(cluster));
+        var links = Link.among(cluster.hosts(), cluster, NeededTraffic.of(cluster));
         assertEquals(
                 3 * 2 + cluster.workers().size() * (3 + 3 + 8),
                 Set.copyOf(links).size());

@@ -170,7 +170,7 @@ class HostCheckInNamespacesTest {
     @Test
     void aListenerThatNobodyAsksEndsByItself() throws Exception {
         var cluster = cluster();
-        var links = Link.among(cluster.masters(), cluster, new NeededTraffic(cluster));
+        var links = Link.among(cluster.masters(), cluster, NeededTraffic.of(cluster));
         for (var host : cluster.masters()) {
             var its = links.stream().filter(link -> link.to().equals(host)).toList();
             var listen = Words.quote(

@@ -17,6 +17,10 @@ public final class LinkFaults {
     public static final String MTU = "network/mtu";
     private static final String WHERE =
             ", in the firewalls of the hosts and of the network, such as a cloud's security groups";
+
+    /** The apply opens such a port in ufw, and the listener gets no packet that is passed on to a pod. */
+    private static final String OF_SYSTEM = "if the definition is applied and no Service or pod has taken this port, ";
+
     private static final int NAMED = 8;
 
     /** The text of a finding is {@code before}, the hosts, and {@code after}. */
@@ -70,7 +74,7 @@ public final class LinkFaults {
             add(
                     link,
                     new Fault(
-                            Severity.ERROR,
+                            Severity.WARNING,
                             MTU,
                             "the MTU cannot be tried",
                             over + ", because SYN packets with data do not arrive",
@@ -105,7 +109,7 @@ public final class LinkFaults {
                         PORTS,
                         what,
                         over + "; " + need.user() + " needs them",
-                        remedy + WHERE));
+                        (need.vital() ? "" : OF_SYSTEM) + remedy + WHERE));
     }
 
     private void add(Link link, Fault fault) {

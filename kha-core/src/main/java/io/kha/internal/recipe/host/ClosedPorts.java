@@ -3,6 +3,8 @@ package io.kha.internal.recipe.host;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
+import io.kha.internal.model.IpFamily;
+import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
@@ -11,7 +13,6 @@ import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,32 +43,19 @@ public final class ClosedPorts {
     /** The command for a host; empty if the host needs no ports of others. */
     static Optional<Read.Command> read(Host host, Cluster cluster) {
         var master = cluster.masters().contains(host);
-        var member = cluster.etcdMembers().contains(host);
-        if (!master && !member) {
+        if (!master && !cluster.etcdMembers().contains(host)) {
             return Optional.empty();
         }
-        var ports = new ArrayList<String>();
-        for (var other : cluster.etcdMembers()) {
-            if (!other.equals(host)) {
-                add(ports, other, cluster.etcd().clientPort());
-                if (member) {
-                    add(ports, other, cluster.etcd().peerPort());
-                }
-            }
-        }
-        for (var other : cluster.masters()) {
-            if (!other.equals(host) && master) {
-                add(ports, other, cluster.kubeadm().bindPort());
-            }
-        }
+        var traffic = NeededTraffic.ofServers(cluster);
+        var ports = Where.mastersAndEtcd(cluster).stream()
+                .flatMap(other -> traffic
+                        .between(host, other, IpFamily.of(cluster).get(0))
+                        .stream()
+                        .flatMap(need -> Stream.of(other.address(), String.valueOf(need.port()))))
+                .toList();
         return ports.isEmpty()
                 ? Optional.empty()
                 : Optional.of(read(master ? Roles.KUBELET.path() : Notes.ETCD_FORMED, ports));
-    }
-
-    private static void add(List<String> ports, Host host, int port) {
-        ports.add(host.address());
-        ports.add(String.valueOf(port));
     }
 
     /** A warning for each host with blocked ports. */

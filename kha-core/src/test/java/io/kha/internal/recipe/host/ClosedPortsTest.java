@@ -67,7 +67,7 @@ class ClosedPortsTest {
                 .kubeadm(k -> k.bindPort(7443))
                 .endpoint(Endpoint.vip("10.0.0.80"))
                 .network(Cni.bridge("10.244.0.0/16")));
-        var traffic = new NeededTraffic(cluster);
+        var traffic = NeededTraffic.of(cluster);
         for (var host : cluster.hosts()) {
             var argv = ClosedPorts.read(host, cluster).orElseThrow().argv();
             for (int i = 4; i < argv.size(); i += 2) {
