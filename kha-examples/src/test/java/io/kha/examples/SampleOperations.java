@@ -124,6 +124,10 @@ final class SampleOperations {
                         .system(s -> s.update())),
                 host -> {});
         planOn(packaged.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units())), host -> {});
+        planOn(
+                packaged.with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
+                        .kubeadm(k -> k.apiserverProxy(true))),
+                host -> {});
         for (var version : List.of("1.7.0", "1.36.2")) {
             planOn(
                     packaged.with(c -> c.kubernetes(version)

@@ -18,8 +18,10 @@ import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,9 +131,12 @@ class NetworkTrapsTest extends WithSnapshots {
                 kha.verify(cluster).findings());
     }
 
+    @Tag("slow")
     @Test
-    void aChartThatTakesAPortFailsItsApplyAndOtherValuesMendThat() throws IOException {
+    void aChartThatTakesAPortFailsItsApplyAndHoldsUpNothingElse() throws IOException {
         build("units");
+        var without = newFile();
+        kha.backup(cluster, without);
         Files.createDirectories(folder.resolve("ingress/templates"));
         Files.writeString(folder.resolve("ingress/Chart.yaml"), "{apiVersion: v2, name: ingress, version: 1.0.0}");
         Files.writeString(
@@ -141,21 +146,60 @@ class NetworkTrapsTest extends WithSnapshots {
         var chart = Chart.of("ingress", folder.resolve("ingress"));
         var taking = cluster.with(c -> c.addons(helm.install(List.of(chart.values(Map.of("port", 8443))))));
         says("take the port 8443 of the API's endpoint", kha.apply(kha.plan(taking)));
+        has(taking, "take the port 8443", "WARNING add-on ingress");
+        assertEquals(List.of(), kha.plan(taking).errors());
+        assertEquals(List.of(), kha.plan(cluster).errors());
+        assertEquals(List.of(), kha.resetCluster(taking).errors());
+        apply(kha.restore(taking, without));
         Converged.to(kha, cluster.with(c -> c.addons(helm.install(List.of(chart.values(Map.of("port", 9443)))))));
     }
 
-    @Tag("slow")
     @Test
-    void amongMastersWithOneHostNameNoLeaderIsGuessed() {
-        cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));
+    void aRestoreIsOnlyWarnedOfManifestsThatTakeAPort() {
         build("units");
+        var backup = newFile();
+        kha.backup(cluster, backup);
+        var restore = kha.restore(with(HOST_PORT, ", tolerations: [{operator: Exists}]"), backup);
+        assertEquals(List.of(), restore.errors());
+        says("take the port 8443", restore.problems());
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"units", "binaries"})
+    void amongMastersWithOneHostNameTheProgramsTellWhichOneLeads(String layout) {
+        cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));
+        define(layout);
+        start(SimulatedFleet.of(hosts));
         lacks(cluster, "same host name");
-        fleet.hosts().forEach(host -> host.sysctl("kernel.hostname", host(0).name()));
+        fleet.hosts().forEach(host -> host.sysctl("kernel.hostname", "ubuntu"));
         has(cluster, "same host name", "WARNING ip-10-0-0-1, ip-10-0-0-2, ip-10-0-0-3:");
+        apply(kha.plan(cluster));
+        lacks(cluster, "same host name");
+        assertEquals(List.of(), kha.verify(cluster).findings());
+        fleet.crash(host(0));
+        fleet.advance(Duration.ofMinutes(1));
+        assertEquals(
+                Optional.of("ip-10-0-0-2"),
+                kha.status(cluster).leader(Leader.SCHEDULER).host());
+        fleet.boot(host(0));
+        host(0).sysctl("kernel.hostname", "ubuntu");
+        fleet.advance(Duration.ofMinutes(1));
+        assertEquals(
+                Optional.of("ip-10-0-0-2"),
+                kha.status(cluster).leader(Leader.SCHEDULER).host());
+        assertTrue(kha.verify(cluster).healthy());
+        kha.run(kha.drill(cluster, d -> d.parts(Drill.SCHEDULER, Drill.CONTROLLER_MANAGER)))
+                .orThrow();
+
+        fleet.program(
+                "kubectl",
+                (host, argv, input) -> argv.contains("--insecure-skip-tls-verify")
+                        ? Program.failed(1, "Error from server (Forbidden)")
+                        : Program.ok("ok"));
         var status = kha.status(cluster);
         assertFalse(status.leader(Leader.SCHEDULER).known());
         says("ip-10-0-0-1 or ip-10-0-0-2 or ip-10-0-0-3, which have the same host name", status.unknown());
-        assertEquals(List.of(), kha.verify(cluster).findings());
         var report = kha.run(kha.drill(cluster, d -> d.parts(Drill.SCHEDULER)));
         says(
                 "kha cannot tell which host leads scheduler, so nothing was stopped",

@@ -112,6 +112,7 @@ class RecordedPlansTest extends WithRecordedPlans {
         change("upgrade to 1.24", c -> c.kubernetes("1.24.17"));
         change("a proxy and a mirror", c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
                 .images(i -> i.mirror("docker.io", "https://mirror.example.org")));
+        record("the proxy for apiservers", planWith(c -> c.kubeadm(k -> k.apiserverProxy(true))));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.step.AsksFurther;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -49,7 +50,26 @@ final class StatusReader {
         }
         wanted.keySet().removeAll(off);
         survey.read(wanted);
-        return status(new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, at), facts);
+        var fleet = new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, at);
+        readFurther(survey, fleet);
+        return status(fleet, facts);
+    }
+
+    void readFurther(Survey survey, Fleet fleet) throws InterruptedException {
+        for (var each : placed) {
+            var wanted = further(each.part(), fleet);
+            if (!wanted.isEmpty()) {
+                survey.read(wanted);
+            }
+        }
+    }
+
+    private static Map<Host, List<Read<?>>> further(StatusPart part, Fleet fleet) {
+        try {
+            return part instanceof AsksFurther asking ? asking.furtherReads(fleet) : Map.of();
+        } catch (RuntimeException e) {
+            return Map.of(); // the part meets the same when it adds its values, and the status tells of it then
+        }
     }
 
     private boolean usesApi() {

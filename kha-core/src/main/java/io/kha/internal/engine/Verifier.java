@@ -64,6 +64,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         for (var check : asked) {
             ask(check, fleet, findings);
         }
+        status.readFurther(survey, fleet);
         var leaders = StatusText.line(status.status(fleet, facts).leaders());
         var clean = findings.symptoms().stream()
                 .map(found -> new Symptom(facts.redactor().clean(found.finding()), found.sign()))

@@ -9,6 +9,7 @@ import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The place in a recipe of steps that depend on the definition, such as those of its add-ons. They run one after the other, on hosts or on
@@ -25,6 +26,13 @@ public final class StepSeries extends FixedReadsStep implements MaintenanceStep 
     /** Places a series. What the placement waits for, its members wait for. */
     public static Placement of(StepId id, String title, Function<Cluster, List<Placement>> members) {
         return Placement.on(cluster -> List.of(), new StepSeries(id, title, members));
+    }
+
+    /** The series with other members in the place of its own. */
+    public StepSeries with(UnaryOperator<Placement> instead) {
+        return new StepSeries(StepId.of(id()).orElseThrow(), title(), cluster -> members.apply(cluster).stream()
+                .map(instead)
+                .toList());
     }
 
     /** The recipe with the members that its series have in a cluster. */

@@ -81,6 +81,14 @@ public final class AddonRecipe {
         return all;
     }
 
+    /** The series of add-ons for a restore, which has to reach its end whatever ports their pods take. */
+    public static Step inRestore(Step addons) {
+        return addons instanceof StepSeries series
+                ? series.with(member ->
+                        member.step() instanceof ChartReady ready ? Placement.onApi(ready.inRestore()) : member)
+                : addons;
+    }
+
     private static List<Placement> beforeNodes(Cluster cluster, @Nullable ClusterApi api) {
         return Charts.beforeNodes(cluster).stream()
                 .flatMap(chart -> steps(chart, api).limit(1))
@@ -98,7 +106,8 @@ public final class AddonRecipe {
     private static Stream<Placement> steps(Addon addon, @Nullable ClusterApi api) {
         if (api != null && addon instanceof Chart chart) {
             return Stream.of(
-                    Placement.on(Cluster::masters, new ChartInstalled(chart)), Placement.onApi(new ChartReady(chart)));
+                    Placement.on(Cluster::masters, new ChartInstalled(chart)),
+                    Placement.onApi(new ChartReady(chart, false)));
         }
         var steps = api != null && addon instanceof Manifests manifests ? api.steps(manifests) : List.<Step>of();
         return steps.isEmpty()

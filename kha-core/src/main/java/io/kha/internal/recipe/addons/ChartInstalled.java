@@ -48,6 +48,7 @@ final class ChartInstalled extends NamedStep {
         if (!Helm.runsOn(seen.host(), fleet)) {
             return Decision.satisfied();
         }
+        ChartPorts.wasDue(chart, fleet); // to have it noted
         var revisions = Revision.of(chart, fleet);
         var foreign = revisions.isEmpty() ? Revision.foreign(chart, fleet) : Optional.<Revision>empty();
         if (foreign.isPresent()) {

@@ -4,13 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.Problem;
 import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.ReleaseWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.recipe.network.TakenPorts;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
@@ -37,10 +35,16 @@ final class ChartReady extends NamedStep {
             .toList();
 
     private final Chart chart;
+    private final boolean restoring;
 
-    ChartReady(Chart chart) {
+    ChartReady(Chart chart, boolean restoring) {
         super(StepId.CHART_READY, chart.name(), "the chart " + chart.name() + " serves");
         this.chart = chart;
+        this.restoring = restoring;
+    }
+
+    ChartReady inRestore() {
+        return new ChartReady(chart, true);
     }
 
     private static Read.Api list(String kind) {
@@ -103,25 +107,13 @@ final class ChartReady extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         boolean due = ChartState.difference(chart, fleet).isPresent();
         var lacking = due ? List.of("after Helm has run") : lacking(chart, fleet);
-        var taken = due ? Optional.<Decision>empty() : takenPort(fleet, lacking.isEmpty());
+        var taken = restoring ? Optional.<Decision>empty() : ChartPorts.refusal(chart, fleet);
         if (taken.isPresent()) {
             return taken.get();
         }
         return lacking.isEmpty() || !nodesTakePods(fleet)
                 ? Decision.satisfied()
                 : Decision.change(String.join("; ", lacking), List.copyOf(waits(chart)));
-    }
-
-    /** A chart's objects are known only from its release, so this comes after Helm has run, and before the wait for its pods. */
-    private Optional<Decision> takenPort(Fleet fleet, boolean ready) {
-        var objects = Revision.last(Revision.of(chart, fleet)).stream().flatMap(Revision::documents);
-        return TakenPorts.of("add-on " + chart.name(), objects, ready, fleet.cluster()).stream()
-                .filter(problem -> problem.severity() == Problem.Severity.ERROR)
-                .findFirst()
-                .map(problem -> Decision.refused(
-                        problem.where(),
-                        problem.what(),
-                        problem.remedy() + " by the chart's values, and apply at once: Helm has installed them"));
     }
 
     @Override

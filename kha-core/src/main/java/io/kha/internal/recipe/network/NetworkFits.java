@@ -91,11 +91,12 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                 Overlaps.problems(fleet, bare, founding),
                 NameServers.problems(fleet, awaitsDns ? nodes : bare, founding && awaitsDns),
                 TakenPorts.refusals(plan),
-                hostNames(fleet),
+                hostNames(fleet, bare),
                 issuers(plan, founding));
     }
 
-    private static List<Problem> hostNames(Fleet fleet) {
+    /** Only while one of them can be renamed without a reboot. */
+    private static List<Problem> hostNames(Fleet fleet, List<Host> bare) {
         return fleet.answering(fleet.cluster().masters()).stream()
                 .collect(Collectors.groupingBy(
                         master -> fleet.seen(master).get(HOST_NAME).toLowerCase(Locale.ROOT),
@@ -104,12 +105,12 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                 .entrySet()
                 .stream()
                 .filter(named -> named.getValue().size() > 1 && !named.getKey().isEmpty())
-                .map(
-                        named -> Problem.warning(
-                                names(named.getValue()),
-                                "these masters have the same host name, " + Shown.quoted(named.getKey())
-                                        + ", so a status and a drill cannot tell which scheduler and controller-manager lead",
-                                "give each its own with `hostnamectl set-hostname`; a master that runs already needs a reboot then"))
+                .filter(named -> named.getValue().stream().anyMatch(bare::contains))
+                .map(named -> Problem.warning(
+                        names(named.getValue()),
+                        "these masters have the same host name, " + Shown.quoted(named.getKey())
+                                + ", so leases and events will not tell them apart",
+                        "give each new one its own with `hostnamectl set-hostname`"))
                 .toList();
     }
 

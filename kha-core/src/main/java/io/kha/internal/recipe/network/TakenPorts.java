@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
@@ -96,10 +97,16 @@ public final class TakenPorts {
         }
         var network = cluster.network().manifest().orElse("");
         var cloud = cluster.cloudProvider().flatMap(CloudProvider::controller).orElse("");
-        return Lists.concat(
-                problems,
-                applied(plan, StepId.NETWORK_MANIFEST.id(), "network.manifest", network),
-                applied(plan, StepId.CLOUD_CONTROLLER.id(), "cloudProvider", cloud));
+        problems.addAll(applied(plan, StepId.NETWORK_MANIFEST.id(), "network.manifest", network));
+        problems.addAll(applied(plan, StepId.CLOUD_CONTROLLER.id(), "cloudProvider", cloud));
+        return Trait.ENDS_RESTORE.isIn(plan.recipe())
+                ? problems.stream().map(TakenPorts::asWarning).toList()
+                : problems;
+    }
+
+    /** For pods that a cluster has already, or gets back from a backup. */
+    public static Problem asWarning(Problem problem) {
+        return Problem.warning(problem.where(), problem.what(), problem.remedy());
     }
 
     /** The step of a manifest refuses one that cannot be read. */

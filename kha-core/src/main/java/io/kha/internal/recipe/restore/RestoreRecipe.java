@@ -6,6 +6,7 @@ import static io.kha.step.Placement.onApi;
 import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Plan;
+import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.TimerSet;
 import io.kha.internal.recipe.backup.TimerTried;
@@ -75,6 +76,7 @@ public final class RestoreRecipe {
                 List.of(
                         on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin)),
                         with(placement, new EtcdDataChecked(restore.swaps())));
+            case ADDONS_INSTALLED -> List.of(with(placement, AddonRecipe.inRestore(placement.step())));
             case TIMER_SET -> List.of(with(placement, new TimerSet(false)));
             case TIMER_TRIED -> List.of(with(placement, new TimerTried(false)));
             case HOST_CLAIM ->

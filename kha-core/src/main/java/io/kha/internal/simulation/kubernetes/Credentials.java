@@ -33,12 +33,13 @@ public record Credentials(SimulatedFleet fleet, ApiObjects objects) {
                 ENTRIES.forEach((entry, file) -> add(entry, server.host().text(Trust.PKI + file)));
             }
         }
-        var lease = objects.get("leases", "kube-system", "kube-controller-manager");
-        if (!managed || lease == null) {
+        var leader = fleet.hosts().stream()
+                .filter(host -> managed && new Leases(fleet, objects).holds(host, "kube-controller-manager"))
+                .findFirst();
+        if (leader.isEmpty()) {
             return;
         }
-        var leader = fleet.host(lease.at("/spec/holderIdentity").asText().replaceFirst("_.*", ""));
-        var authorities = leader.text(Trust.PKI + "ca.crt");
+        var authorities = leader.get().text(Trust.PKI + "ca.crt");
         for (var namespace : objects.list("namespaces", "")) {
             var name = namespace.at("/metadata/name").asText();
             set("/api/v1/namespaces/" + name + "/configmaps/kube-root-ca.crt", "ca.crt", authorities);

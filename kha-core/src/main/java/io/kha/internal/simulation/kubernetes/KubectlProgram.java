@@ -52,6 +52,9 @@ public final class KubectlProgram implements Program {
         if (server.endsWith(":" + KubeletPort.NUMBER)) {
             return askKubelet(host, server.replaceAll("\\[|]|:\\d+$", ""));
         }
+        if (argv.contains("--insecure-skip-tls-verify") && argv.contains("--raw=/metrics")) {
+            return leading(host, server);
+        }
         if (!answers(host, server)) {
             return Program.failed(1, "The connection to the server " + server + " was refused");
         }
@@ -85,6 +88,19 @@ public final class KubectlProgram implements Program {
                                 .lead(path.substring(path.lastIndexOf('/') + 1))
                 ? Program.failed(1, "nobody renews the lock")
                 : Program.ok("ok");
+    }
+
+    /** The metric by which a scheduler or a controller-manager tells whether it leads. */
+    private static CommandAnswer leading(SimulatedHost host, String server) {
+        var leases = new Leases(host.fleet(), ApiServers.objects(host));
+        return PORTS.entrySet().stream()
+                .filter(program -> program.getValue().contains(server.substring(server.lastIndexOf(':') + 1)))
+                .map(Map.Entry::getKey)
+                .filter(program -> Processes.runs(host, program))
+                .findFirst()
+                .map(program -> Program.ok("leader_election_master_status{name=\"" + program + "\"} "
+                        + (leases.holds(host, program) ? 1 : 0) + "\n"))
+                .orElse(Program.failed(1, "The connection to the server " + server + " was refused"));
     }
 
     private static CommandAnswer askKubelet(SimulatedHost host, String address) {

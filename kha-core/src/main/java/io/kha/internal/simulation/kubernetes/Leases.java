@@ -7,6 +7,7 @@ import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Map;
@@ -29,7 +30,7 @@ record Leases(SimulatedFleet fleet, ApiObjects objects) {
                     && Processes.runs(host, component)
                     && !HostParts.of(host).validity.expired(kubeconfig)
                     && !ApiServers.in(fleet).isElsewhere(host, objects)) {
-                running.add(host.name() + "_" + component);
+                running.add(identity(host, component));
             }
         }
         if (running.isEmpty()) {
@@ -46,6 +47,17 @@ record Leases(SimulatedFleet fleet, ApiObjects objects) {
         hold(path, next, 15, since, changes);
         annotate(component, next, since, changes);
         return true;
+    }
+
+    /** A process names itself after its host's own name, and something that no other has. */
+    private static String identity(SimulatedHost host, String component) {
+        var own = host.sysctl("kernel.hostname");
+        return own + "_" + component + (own.equals(host.name()) ? "" : "-" + host.name());
+    }
+
+    boolean holds(SimulatedHost host, String component) {
+        var lease = objects.get("leases", "kube-system", component);
+        return lease != null && lease.at("/spec/holderIdentity").asText().equals(identity(host, component));
     }
 
     /** Writes a lease; only leaders' leases have an acquire time. */

@@ -3,6 +3,9 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
+import io.kha.Kubeadm.Component;
+import io.kha.internal.step.AsksFurther;
+import io.kha.internal.util.Ip;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -12,7 +15,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -20,8 +25,9 @@ import java.util.regex.Pattern;
  * Finds the leaders of kube-controller-manager and kube-scheduler. The lease of a process that died still names that process, so a lease that
  * expired by the masters' clocks means that nobody leads.
  */
-final class LeadersPart extends ApiPart {
+final class LeadersPart extends ApiPart implements AsksFurther {
     private static final Read.Command CLOCK = Read.passing("date", "+%s");
+    private static final String METRIC = "leader_election_master_status";
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,11}");
 
     @Override
@@ -48,6 +54,56 @@ final class LeadersPart extends ApiPart {
         return true;
     }
 
+    /** A lease has only a host name. Among masters that share it, the programs themselves tell which one leads. */
+    @Override
+    public Map<Host, List<Read<?>>> furtherReads(Fleet fleet) {
+        var reads = new LinkedHashMap<Host, List<Read<?>>>();
+        for (var component : Leaders.ELECTED) {
+            var named = Leaders.hosts(Leadership.of(component, fleet.seen(Fleet.API), fleet.cluster()), fleet);
+            if (named.size() > 1) {
+                fleet.answering(named).forEach(master -> reads.computeIfAbsent(master, any -> new ArrayList<>())
+                        .add(metric(component, master, fleet.cluster())));
+            }
+        }
+        return reads;
+    }
+
+    /** With kubeadm the programs sign their own certificates, so there is none to check. The request stays on the host. */
+    private static Read.Command metric(String component, Host master, Cluster cluster) {
+        boolean scheduler = component.equals("kube-scheduler");
+        var flags = cluster.kubeadm().extraArgs(scheduler ? Component.SCHEDULER : Component.CONTROLLER_MANAGER);
+        var bound = flags.getOrDefault("bind-address", cluster.binaries().isPresent() ? master.address() : "127.0.0.1");
+        var address = List.of("0.0.0.0", "::").contains(bound) ? master.address() : bound;
+        var port = flags.getOrDefault("secure-port", scheduler ? "10259" : "10257");
+        return Read.passing(
+                "bash",
+                "-c",
+                "\"$@\" | grep \"^$0\"",
+                METRIC,
+                "kubectl",
+                "--kubeconfig=/etc/kubernetes/admin.conf",
+                "--server=https://" + Ip.bracketed(address) + ":" + port,
+                "--insecure-skip-tls-verify",
+                "--request-timeout=5s",
+                "get",
+                "--raw=/metrics");
+    }
+
+    /** The leader's master; several if they have its name and none says that it leads. */
+    private static List<Host> masters(String component, Leadership leadership, Fleet fleet) {
+        var named = Leaders.hosts(leadership, fleet);
+        if (named.size() < 2) {
+            return named;
+        }
+        var leading = fleet.answering(named).stream()
+                .filter(master -> fleet.seen(master)
+                        .get(metric(component, master, fleet.cluster()))
+                        .out()
+                        .contains(METRIC + "{name=\"" + component + "\"} 1"))
+                .toList();
+        return leading.isEmpty() ? named : leading;
+    }
+
     @Override
     void addFromApi(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
         if (!seen.host().equals(Fleet.API)) {
@@ -56,8 +112,9 @@ final class LeadersPart extends ApiPart {
         for (var component : Leaders.ELECTED) {
             var name = component.substring("kube-".length()); // as in Leader
             var leadership = Leadership.of(component, seen, fleet.cluster());
-            var possible =
-                    Leaders.hosts(leadership, fleet).stream().map(Host::name).toList();
+            var possible = masters(component, leadership, fleet).stream()
+                    .map(Host::name)
+                    .toList();
             var leader = possible.isEmpty() ? leadership.process() : String.join(" or ", possible);
             var silent = now(fleet).map(now -> Duration.between(leadership.renewed(), now));
             if (leadership.holder().isEmpty()) {
@@ -68,7 +125,8 @@ final class LeadersPart extends ApiPart {
                         "the last leader, " + leader + ", has not renewed its lease since "
                                 + leadership.renewed().truncatedTo(ChronoUnit.SECONDS));
             } else if (possible.size() > 1) {
-                status.unknown("the " + name + "'s leader is " + leader + ", which have the same host name");
+                status.unknown("the " + name + "'s leader is " + leader
+                        + ", which have the same host name; their metrics do not tell");
             } else {
                 status.leads(name, leader, leadership.since().orElse(null)).leaderChanged(name, leadership.changes());
             }
