@@ -432,8 +432,10 @@ class BundleTest {
                 report.warnings().stream().map(Problem::where).toList());
 
         // kha has pinned the real kubelet of this release.
+        site.missing = ".*/kubectl.*";
         var pinned = Bundle.probe(cluster("1.34.3"), o -> o.withoutImage("*")).toString();
         assertTrue(pinned.contains("amd64/kubelet, but kha has pinned 0e759f40"), pinned);
+        assertTrue(pinned.contains("amd64/kubectl: ") && !pinned.contains("kubectl.sha256"), pinned);
         assertTrue(pinned.contains("but the pinned one is 0e759f40"), pinned);
         fails(() -> Bundle.probe(cluster, o -> o.architectures("x86")), "nothing was tried", "not an architecture");
     }

@@ -60,7 +60,7 @@ public final class Probing {
         int before = gathering.problems.size();
         gathering.attempt(() -> contents(file));
         if (file.digest().isPresent()) {
-            compare(file, file.digest().get());
+            compare(file, file.digest().get(), gathering.problems.size() > before);
         }
         if (gathering.problems.size() == before) {
             found.add(file + (file.digest().isPresent() ? ", with the pinned digest" : ", by its checksum file alone"));
@@ -85,15 +85,17 @@ public final class Probing {
     }
 
     /** A build needs no checksum file for a pinned digest, and the definition's digest may be that of a build of its own. */
-    private void compare(ReleaseFile file, String pinned) throws InterruptedException {
+    private void compare(ReleaseFile file, String pinned, boolean failed) throws InterruptedException {
         String listed;
         try {
             listed = afresh.listed(file);
         } catch (KhaException e) {
-            gathering.warnings.add(Problem.warning(
-                    file.toString(),
-                    "its pinned digest was not compared with the checksum file (" + e.getMessage() + ")",
-                    "a build does not need that file"));
+            if (!failed) { // or the file's own failure says it all
+                gathering.warnings.add(Problem.warning(
+                        file.toString(),
+                        "its pinned digest was not compared with the checksum file (" + e.getMessage() + ")",
+                        "a build does not need that file"));
+            }
             return;
         }
         if (listed.equals(pinned)) {
