@@ -85,7 +85,7 @@ public final class Kubelet implements Daemon {
     private static ObjectNode fields(SimulatedHost host) {
         var fields = Json.object();
         HostParts.of(host).kubeletFiles.stream()
-                .filter(text -> !text.isEmpty())
+                .filter(text -> !Files.isTorn(text))
                 .forEach(text -> Merges.merge(fields, Json.read(text)));
         return fields;
     }
