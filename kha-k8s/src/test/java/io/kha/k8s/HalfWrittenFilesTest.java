@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A power cut leaves files of kubeadm and the kubelet empty or full of zero bytes, and one more apply heals that. */
 class HalfWrittenFilesTest extends WithSeededHosts {
+    private static final String VIP = "/etc/kubernetes/manifests/kube-vip.yaml";
+
     private static List<String> damaged(SimulatedHost host) {
         return Stream.of("/etc/kubernetes", "/var/lib/kubelet")
                 .flatMap(folder -> host.below(folder).stream())
@@ -102,6 +104,40 @@ class HalfWrittenFilesTest extends WithSeededHosts {
     }
 
     @Test
+    void whatWasRemovedAfterAFailedUpgradeStaysAway() {
+        running(c -> c.etcd(Etcd.stacked()));
+        var host = fleet.host("m1");
+        var removed = List.of("/etc/kubernetes/cloud.conf", VIP, "/etc/kubernetes/manifests/kube-scheduler.yaml");
+        removed.subList(0, 2).forEach(path -> host.write(path, "# the user's\n"));
+        cluster = cluster.with(c -> c.kubernetes("1.36.2"));
+        fleet.failAt(p -> p.phase().equals("upgrade/kube-controller-manager"), Failure.exit(1, "failed"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));
+        removed.forEach(path ->
+                assertTrue(host.file("/var/lib/kha/before-kubeadm" + path).exists(), path));
+        removed.forEach(host::delete);
+        assertEquals(List.of(), mending());
+    }
+
+    @Test
+    void aManifestThatACutUpgradeHadMovedComesBack() {
+        running(c -> c.etcd(Etcd.stacked()));
+        fleet.host("m1").write(VIP, "# the user's\n");
+        cluster = cluster.with(c -> c.kubernetes("1.36.2"));
+        powerCut("m1", "upgrade/kube-controller-manager");
+        Stream.of(VIP, "/etc/kubernetes/manifests/kube-scheduler.yaml").forEach(fleet.host("m1")::delete);
+        var planned = mending().toString();
+        assertTrue(planned.contains("kube-scheduler.yaml") && !planned.contains(VIP), planned);
+    }
+
+    private List<String> mending() {
+        return kha.plan(cluster).steps().stream()
+                .filter(step -> step.id().equals("node/files"))
+                .flatMap(step -> step.ops().stream())
+                .map(op -> op.what())
+                .toList();
+    }
+
+    @Test
     void inARotation() {
         running(c -> {});
         kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
@@ -131,10 +167,6 @@ class HalfWrittenFilesTest extends WithSeededHosts {
         fleet.host("m1").write("/etc/kubernetes/pki/front-proxy-ca.crt", "");
         assertEquals(
                 List.of("remove /etc/kubernetes/pki/apiserver.key", "remove /etc/kubernetes/pki/apiserver.crt"),
-                kha.plan(cluster).steps().stream()
-                        .filter(step -> step.id().equals("node/files"))
-                        .flatMap(step -> step.ops().stream())
-                        .map(op -> op.what())
-                        .toList());
+                mending());
     }
 }

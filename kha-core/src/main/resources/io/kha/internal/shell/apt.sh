@@ -18,8 +18,7 @@ packages() {
 retried() {
     [ -z "$cut" ] && grep -qsE 'cache file is corrupted|MergeList|not a Debian format|Clearsigned|be reinstalled|--fix-broken' "$W/apt" || return "$1"
     shift
-    cut=yes
-    install "$@"
+    (cut=yes && install "$@") # in a subshell: after a failure, the caller must not take this installation for one that was cut off
 }
 
 # What is installed, wholly or in part, as apt takes it.

@@ -76,6 +76,15 @@ class CutInstallationTest {
     }
 
     @Test
+    void aFailureThatOnlyLooksLikeAPowerCutLeavesNoNote() throws Exception {
+        var proxy = "x() { echo 'E: Clearsigned file is not valid' >&2; case $* in *clean) ;; *) return 1 ;; esac; }\n";
+        assertEquals(
+                List.of("rm /var/lib/apt/lists", "sync, noted: kubelet"),
+                calls(proxy + "installing kubelet debs packages hold /x.list kubelet", 1));
+        assertFalse(Files.exists(note()));
+    }
+
+    @Test
     void dnfDoesTheSame_andAFailureKeepsTheNote() throws Exception {
         Files.writeString(note(), "kubelet\nbash-5.x86_64\n");
         var install = "FAILS=reinstall; installing kubelet nevras rpms /none kubelet";

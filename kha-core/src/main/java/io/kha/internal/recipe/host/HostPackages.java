@@ -43,6 +43,9 @@ public final class HostPackages extends NamedStep {
     /** kha's own apt source. If apt refuses it, as with one from an earlier kha, apt installs no packages at all. */
     private static final Read.File KHA_SOURCE = Read.text(Names.APT_SOURCE);
 
+    /** Its first line names the packages whose installation was cut off. Their own files make none of them unnecessary. */
+    private static final Read.File INSTALLING = Read.text("/var/lib/kha/installing");
+
     public HostPackages() {
         super(StepId.HOST_PACKAGES, "the distribution's packages are installed");
     }
@@ -73,7 +76,7 @@ public final class HostPackages extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(OsRelease.READS);
-        reads.addAll(List.of(HostFiles.READ, KHA_SOURCE));
+        reads.addAll(List.of(HostFiles.READ, KHA_SOURCE, INSTALLING));
         Distribution.reads(wanted(scope.host(), scope.cluster()).stream()).forEach(reads::add);
         return reads;
     }
@@ -81,10 +84,13 @@ public final class HostPackages extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var distribution = Distribution.of(seen);
+        var cutOff = List.of(
+                seen.text(INSTALLING.path()).lines().findFirst().orElse("").split(" ", -1));
         var missing = wanted(seen.host(), fleet.cluster()).stream()
                 .filter(name -> !distribution.has(seen, name)
-                        && PROVIDED_BY.getOrDefault(name, List.of()).stream()
-                                .noneMatch(file -> HostFiles.of(seen).containsKey(file)))
+                        && (cutOff.contains(distribution.named(name))
+                                || PROVIDED_BY.getOrDefault(name, List.of()).stream()
+                                        .noneMatch(file -> HostFiles.of(seen).containsKey(file))))
                 .toList();
         if (distribution.isTooOld()) {
             return Decision.refused(

@@ -42,10 +42,10 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
 
     private static final Read.Run INIT = new Read.Run(Names.INIT_RUN);
     private static final Read.Run JOIN = new Read.Run(Names.JOIN_RUN);
+    private static final Read.Run UPGRADE = new Read.Run("upgrade");
     private static final String KUBELET = "/var/lib/kubelet/";
     private static final String CLIENT = KUBELET + "pki/kubelet-client-current.pem";
     private static final String BOOTSTRAP = "/etc/kubernetes/bootstrap-kubelet.conf";
-    private static final List<String> TEMPORARY = List.of(BOOTSTRAP, Roles.SUPER_ADMIN.path());
     private static final String AUTHORITY = PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE;
 
     /** What the kubelet and the plugins of the network make when it is missing. */
@@ -88,7 +88,7 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
         super(
                 StepId.NODE_FILES,
                 "no file of kubeadm or the kubelet is half written",
-                Lists.with(Roles.reads(), FILES, INIT, JOIN));
+                Lists.with(Roles.reads(), FILES, INIT, JOIN, UPGRADE));
     }
 
     @Override
@@ -160,7 +160,7 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
         var lost = found.whole.stream()
                 .filter(path -> path.startsWith(Notes.BEFORE_KUBEADM))
                 .map(path -> path.substring(Notes.BEFORE_KUBEADM.length()))
-                .filter(path -> found.damaged.contains(path) || !found.has(path) && !TEMPORARY.contains(path));
+                .filter(path -> found.damaged.contains(path) || !found.has(path) && wasBeingReplaced(seen, path));
         var paths = found.inPairs(lost).stream()
                 .filter(path -> found.whole.contains(Notes.BEFORE_KUBEADM + path))
                 .toList();
@@ -180,6 +180,18 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
                 .with(paths)
                 .restarting(seen.host(), fleet.cluster())
                 .attached(Duration.ofMinutes(5), makes));
+    }
+
+    /**
+     * Whether a missing file can be one whose successor never came. The copy outlives a script that fails, and users may have removed a
+     * file of their own since, or moved a manifest away to stop its pod. Only an upgrade moves manifests.
+     */
+    private static boolean wasBeingReplaced(Seen seen, String path) {
+        return path.startsWith(PkiFiles.FOLDER)
+                || path.startsWith(KUBELET)
+                || OF_CONTROL_PLANE.test(path)
+                        && !path.equals(Roles.SUPER_ADMIN.path())
+                        && (path.endsWith(".conf") || seen.get(UPGRADE).status() == RunState.Status.LOST);
     }
 
     /** The reads that steps make of a file, each with the same read of its copy. */
