@@ -7,7 +7,7 @@ files:
   /state/lease: "lease\n"
   /state/container: "ended\n"
 answers:
-  ctr -n k8s.io containers ls -q image=="r.io/new:1": echo running; real cat /state/container
+  ctr -n k8s.io containers ls -q image=="r.io/new:1": real cat /state/container
   ctr -n k8s.io containers rm ended: ': >/state/container'
   ctr -n k8s.io leases ls -q *: real cat /state/lease
   ctr -n k8s.io leases rm --sync lease: ': >/state/lease'

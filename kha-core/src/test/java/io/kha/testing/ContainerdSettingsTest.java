@@ -84,7 +84,21 @@ class ContainerdSettingsTest {
         lab.fleet.host(WORKER).write(ContainerdConfig.PATH, earlier);
         assertEquals(List.of("runtime/settings", "runtime/settings-used"), change(lab, SMALL));
         assertEquals(Optional.of("true"), file(lab, WORKER).value(CRI + "image_pull_with_sync_fs"));
+        assertEquals(Optional.empty(), file(lab, WORKER).value("imports"), "files that lay unread stay so");
         assertEquals(earlier, file(lab, WORKER).givenBack().text());
+    }
+
+    @Test
+    void aFileWithoutAVersionGetsNoTableThatContainerdWouldRefuseOrMixUp() {
+        var lab = Lab.built(SMALL);
+        for (var own : List.of("imports = ['/etc/other.toml']\n", "[" + CRI + "cni]\n  bin_dir = '/opt/cni/bin'\n")) {
+            lab.fleet.host(WORKER).write(ContainerdConfig.PATH, own);
+            assertFalse(lab.plan().diff().contains("runtime/settings"));
+            assertEquals(List.of(), lab.plan().errors());
+            refused(lab, with(d -> d.defaultRuntime("runc")), "no `version`");
+        }
+        lab.fleet.host(WORKER).write(ContainerdConfig.PATH, "oom_score = -1\n");
+        refused(lab, withDropIn("version = 2\n"), "in the drop-in's format");
     }
 
     @Test

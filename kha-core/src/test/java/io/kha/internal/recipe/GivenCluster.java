@@ -117,6 +117,10 @@ final class GivenCluster {
                     var all = node.has("update") ? system.update() : system;
                     all = node.has("permissive") ? all.selinuxPermissive() : all;
                     all = node.has("firewall-off") ? all.firewallOff() : all;
+                    all = node.has("containerd")
+                            ? all.containerd(
+                                    d -> d.root(node.at("/containerd/root").asText()))
+                            : all;
                     for (var file : strings(node.path("files")).entrySet()) {
                         all = all.file(file.getKey(), ConfigFile.text(file.getValue()));
                     }

@@ -11,10 +11,18 @@ import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What containerd's configuration on a host has to be: the file that kha or the host has brought, with kha's and the definition's settings. */
 public final class ContainerdFile {
     private static final String PUBLIC = "registry.k8s.io";
+
+    /**
+     * What may make format 1's name of the plugin wrong. containerd 1 refuses that name if an import has format 2, and containerd 2 keeps by
+     * chance either the table with the short name or that with the long one.
+     */
+    private static final Pattern OF_FORMAT_2 =
+            Pattern.compile("(?m)^[ \\t]*(imports\\s*=|\\[.*io\\.containerd\\.grpc\\.v1\\.cri)");
 
     private record Setting(String table, String key, String value) {}
 
@@ -51,8 +59,14 @@ public final class ContainerdFile {
     /** Empty if the file is written in a way that kha cannot edit. */
     static Optional<TomlText> wanted(String text, Seen seen, Fleet fleet, boolean format4) {
         var base = base(text, seen, fleet, format4);
-        var file = Optional.of(base);
-        for (var each : changes(base, seen, fleet.cluster())) {
+        var file = Optional.of(base)
+                .filter(any -> ContainerdRegistries.format(base.text()) > 1
+                        || !OF_FORMAT_2.matcher(base.text()).find());
+        // Files that lie unread on a node, or beside the host's own configuration, stay so.
+        boolean imports = !DropIns.of(fleet.cluster()).isEmpty()
+                || (ContainerdConfig.driver(base.text()).isPresent()
+                        && (!seen.get(Roles.KUBELET).exists() || DropIns.areImported(new TomlText(text))));
+        for (var each : changes(base, imports, settings(seen, fleet.cluster()))) {
             file = file.flatMap(before -> before.with(each.table(), each.key(), each.value()));
         }
         return file;
@@ -79,18 +93,14 @@ public final class ContainerdFile {
                 .orElse(file);
     }
 
-    private static List<Setting> changes(TomlText base, Seen seen, Cluster cluster) {
+    private static List<Setting> changes(TomlText base, boolean imports, ContainerdSettings settings) {
         var images = "plugins." + ContainerdRegistries.plugin(base.text());
         var all = new ArrayList<>(List.of(new Setting(images, "image_pull_with_sync_fs", "true")));
-        // Files that lie unread beside the host's own configuration stay so.
-        if (!DropIns.areImported(base)
-                && (ContainerdConfig.driver(base.text()).isPresent()
-                        || !DropIns.of(cluster).isEmpty())) {
+        if (imports && !DropIns.areImported(base)) {
             var others = base.value("imports").orElse("[]").replaceFirst("^\\[\\s*", "");
             all.add(new Setting(
                     "", "imports", "[" + quoted(DropIns.FILES) + (others.equals("]") ? "" : ", ") + others));
         }
-        var settings = settings(seen, cluster);
         settings.root().ifPresent(folder -> all.add(new Setting("", "root", quoted(folder))));
         var table = images.replace("cri.v1.images", "cri.v1.runtime") + ".containerd";
         settings.defaultRuntime().ifPresent(name -> all.add(new Setting(table, "default_runtime_name", quoted(name))));

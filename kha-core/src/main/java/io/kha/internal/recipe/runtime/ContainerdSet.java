@@ -103,8 +103,8 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
         return Decision.refused(
                 seen.host().name(),
                 "kha cannot add the definition's settings to " + PATH
-                        + ", which has inline tables, dotted keys or strings of several lines",
-                "write the file with a header for each table, as `containerd config default` does");
+                        + ", which has inline tables, dotted keys, strings of several lines, or no `version` of 2 or more",
+                "write the file with its version and a header for each table, as `containerd config default` does");
     }
 
     private static Decision otherRoot(Seen seen, Fleet fleet, String has, String wanted) {

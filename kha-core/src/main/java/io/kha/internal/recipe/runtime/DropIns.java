@@ -54,13 +54,14 @@ final class DropIns {
         int format = ContainerdRegistries.format(main.text());
         for (var each : of(cluster).entrySet()) {
             var path = each.getKey();
-            if (ContainerdRegistries.format(each.getValue()) > Math.max(format, 2)) {
+            if (ContainerdRegistries.format(each.getValue()) > format) {
                 return refused(
                         seen,
                         path + " has a later format than " + ContainerdConfig.PATH
                                 + ", so containerd would not start or would ignore settings",
-                        "write the drop-in with version = " + Math.max(format, 2)
-                                + " and that format's names of plugins");
+                        format < 2
+                                ? "write " + ContainerdConfig.PATH + " in the drop-in's format, with its `version`"
+                                : "write the drop-in with version = " + format + " and that format's names of plugins");
             }
             if (new TomlText(each.getValue()).value("root").isPresent()) {
                 return refused(

@@ -23,25 +23,32 @@ spelled() {
   done
 }
 
-# discard: removes the images that came while the note was there, with all that would keep their layers.
+# discard: removes the images that came while the note was there, with all that would keep their layers. One that runs, or that has another
+# tag, stays: its layers would stay anyway, and it may not be had again.
 discard() {
   [ -f $arriving ] || return 0
-  local now names name tasks
+  local now names name tasks running
   now=$(listed)
+  if [ "$runtime" = docker ]; then
+    running=$(docker ps --no-trunc --format '{{.Image}}')
+  else
+    tasks=$(in_containerd tasks ls -q)
+    running=$(in_containerd containers ls | awk -v tasks=" ${tasks//$'\n'/ } " 'index(tasks, " " $1 " ") { print $2 }')
+  fi
   # containerd also names an image by its digests. These go first: only the noted name leads to them.
-  names=$(awk -v note=$arriving 'FILENAME == note { was[$1] = $2; next }
-    $1 in was { if (was[$1] != $2) came[$1] = digests[$2] = 1; next }
-    $1 ~ /^sha256:|@/ { alias[$1] = $2 }
-    END { for (each in alias) if (alias[each] in digests) print 1, each; for (each in came) print 2, each }' $arriving - <<<"$now" |
+  names=$(awk -v note=$arriving -v running=" ${running//$'\n'/ } " 'FILENAME == note { was[$1] = $2; next }
+    { digest[$1] = $2 }
+    index(running, " " $1 " ") || index(running, " " $2 " ") { stays[$2] = 1 }
+    $1 in was && was[$1] != $2 { came[$2] = 1; next }
+    $1 in was || $1 !~ /^sha256:|@/ { stays[$2] = 1 }
+    END { for (each in digest) if (digest[each] in came && !(digest[each] in stays)) print (each in was), each }' $arriving - <<<"$now" |
     sort | cut -d ' ' -f 2)
   if [ "$runtime" = docker ]; then
     xargs -r docker rmi --force <<<"$names"
     return
   fi
-  tasks=$(in_containerd tasks ls -q)
   for name in $names; do
-    in_containerd containers ls -q "image==\"$name\"" | awk -v tasks="${tasks//$'\n'/ }" '!index(tasks, $1)' |
-      xargs -r ctr -n k8s.io containers rm
+    in_containerd containers ls -q "image==\"$name\"" | xargs -r ctr -n k8s.io containers rm
   done
   # A pull or an import that did not end holds its layers for a day.
   in_containerd leases ls -q 'labels."containerd.io/gc.expire"' | xargs -r ctr -n k8s.io leases rm --sync
