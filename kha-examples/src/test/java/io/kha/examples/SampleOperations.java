@@ -181,7 +181,8 @@ final class SampleOperations {
                     .hosts(List.of(SPARE))
                     .taints("gpu:NoSchedule")
                     .kubelet(Map.of("maxPods", 30))))));
-            add(kha.plan(packaged.with(c -> c.kubeadm(k -> k.kubelet(Map.of("cpuManagerPolicy", "static"))))));
+            add(kha.plan(packaged.with(
+                    c -> c.kubeadm(k -> k.kubelet(Map.of("cpuManagerPolicy", "static", "reservedSystemCPUs", "0"))))));
             add(kha.plan(packaged.with(c -> c.pki(p -> p.kubeletServingCertificates(true)))));
             add(kha.plan(
                     packaged.with(c -> c.system(s -> s.containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))))));

@@ -190,8 +190,9 @@ class HostsForWorkloadsTest {
         // With kubeadm, the worker takes the cluster's changed fields from the master.
         assertEquals(layout == Layout.BINARIES ? List.of(FIRST) : List.of(MASTER, FIRST), drained(cluster));
 
-        var all = cluster.with(
-                c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("memory-manager-policy", "Static"))));
+        var all = cluster.with(c -> c.kubeadm(k -> k.extraArgs(
+                Kubeadm.Component.KUBELET,
+                Map.of("memory-manager-policy", "Static", "reserved-memory", "0:memory=100Mi"))));
         assertEquals(List.of(MASTER, FIRST, SECOND), drained(all));
     }
 
@@ -219,6 +220,36 @@ class HostsForWorkloadsTest {
                 kha.plan(pinned),
                 op -> op instanceof Op.Exec run && run.argv().contains("uncordon"));
         Converged.check(kha, pinned);
+    }
+
+    private String errors(Host host, Map<String, Object> fields) {
+        return kha.plan(cluster.with(c -> c.pools(POOL.hosts(List.of(host)).kubelet(fields))))
+                .errors()
+                .toString();
+    }
+
+    @Test
+    void aPolicyWithWhichNoKubeletStartsIsRefused() {
+        given(Layout.STACKED);
+        says(errors(FIRST, Map.of("cpuManagerPolicy", "static")), "unless some are reserved");
+        says(
+                errors(SPARE, Map.of("cpuManagerPolicy", "static", "kubeReserved", Map.of("cpu", "0m"))),
+                "unless some are reserved");
+        says(errors(FIRST, Map.of("memoryManagerPolicy", "Static")), "unless some is reserved");
+        says(errors(FIRST, Map.of("memoryManagerPolicy", "static")), "Static for memory");
+        assertEquals(
+                "[]",
+                errors(
+                        FIRST,
+                        Map.of(
+                                "cpuManagerPolicy",
+                                "static",
+                                "systemReserved",
+                                Map.of("cpu", 0.5),
+                                "memoryManagerPolicy",
+                                "Static",
+                                "reservedMemory",
+                                List.of(Map.of("numaNode", 0, "limits", Map.of("memory", "100Mi"))))));
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.kha.internal.model;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Ports of one protocol, written as {@code 443/tcp} or {@code 30000-32767/udp}. */
 public record PortRange(int first, int last, String protocol) {
@@ -26,6 +28,19 @@ public record PortRange(int first, int last, String protocol) {
 
     public boolean overlaps(PortRange other) {
         return protocol.equals(other.protocol) && first <= other.last && other.first <= last;
+    }
+
+    /** The parts of this range that are in none of the others, in order. */
+    public Stream<PortRange> without(List<PortRange> others) {
+        return others.stream()
+                .filter(this::overlaps)
+                .findFirst()
+                .map(other -> Stream.of(
+                                new PortRange(first, other.first - 1, protocol),
+                                new PortRange(other.last + 1, last, protocol))
+                        .filter(part -> part.first <= part.last)
+                        .flatMap(part -> part.without(others)))
+                .orElseGet(() -> Stream.of(this));
     }
 
     @Override

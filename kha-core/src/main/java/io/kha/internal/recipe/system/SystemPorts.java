@@ -36,7 +36,7 @@ public final class SystemPorts extends NamedStep {
 
     private static final Read.File FIREWALLD_SETTINGS = Read.text("/etc/firewalld/firewalld.conf");
     private static final Read.Command ZONES =
-            Read.command("grep", "-rs", "--include=*.xml", "<port ", "/etc/firewalld/zones");
+            Read.command("grep", "-rs", "--include=*.xml", "<", "/etc/firewalld/zones");
     private static final Read.File UFW_RULES = Read.text("/etc/ufw/user.rules");
     private static final Pattern DEFAULT_ZONE = Pattern.compile("(?m)^DefaultZone=(\\S+)");
     private static final Pattern PORT =
@@ -62,17 +62,7 @@ public final class SystemPorts extends NamedStep {
                         .contains("### tuple ### allow " + port.protocol() + " " + numbers
                                 + " 0.0.0.0/0 any 0.0.0.0/0 in");
             }
-            // Where the settings are a link, as on Fedora, any zone counts.
-            var zone = DEFAULT_ZONE
-                    .matcher(seen.text(FIREWALLD_SETTINGS.path()))
-                    .results()
-                    .map(found -> found.group(1))
-                    .findFirst();
-            return PORT.matcher(seen.get(ZONES).out())
-                    .results()
-                    .filter(found -> zone.stream().allMatch(found.group(1)::equals))
-                    .flatMap(found -> PortRange.of(found.group(2) + "/" + found.group(3)).stream())
-                    .anyMatch(open -> open.covers(port));
+            return inFirewalld(seen).anyMatch(open -> open.covers(port));
         }
 
         private String forUfw() {
@@ -111,13 +101,15 @@ public final class SystemPorts extends NamedStep {
         var ofApi = Firewall.ports(seen.host(), cluster).stream()
                 .map(port -> new Rule(false, new PortRange(port, port, "tcp")))
                 .toList();
+        var noted = opened(seen);
+        var own = Lists.concat(ofApi, noted);
         var wanted = cluster.node(seen.host()).system().ports().stream()
                 .flatMap(port -> PortRange.of(port).stream())
                 .flatMap(port -> Stream.of(new Rule(false, port), new Rule(true, port)))
                 .filter(rule -> !ofApi.contains(rule) && rule.isInForce(seen, cluster))
+                .flatMap(rule -> rule.ufw() ? Stream.of(rule) : aroundOthers(rule.port(), own, seen))
                 .distinct()
                 .toList();
-        var noted = opened(seen);
         var closing = noted.stream()
                 .filter(rule -> !wanted.contains(rule) && rule.isInForce(seen, cluster))
                 .toList();
@@ -142,6 +134,27 @@ public final class SystemPorts extends NamedStep {
                         ? "the definition has dropped " + names(closing)
                         : "the firewall does not let in " + names(opening),
                 ops);
+    }
+
+    /** Leaves out what others have opened in firewalld, so that it stays open when the range is dropped. */
+    private static Stream<Rule> aroundOthers(PortRange range, List<Rule> own, Seen seen) {
+        var ours = own.stream().filter(rule -> !rule.ufw()).map(Rule::port).toList();
+        return range.without(
+                        inFirewalld(seen).flatMap(open -> open.without(ours)).toList())
+                .map(part -> new Rule(false, part));
+    }
+
+    /** The ports that the default zone opens to all, so not those of rich rules. Where the settings are a link, as on Fedora, any zone counts. */
+    private static Stream<PortRange> inFirewalld(Seen seen) {
+        var zone = DEFAULT_ZONE
+                .matcher(seen.text(FIREWALLD_SETTINGS.path()))
+                .results()
+                .map(found -> found.group(1))
+                .findFirst();
+        return PORT.matcher(seen.get(ZONES).out().replaceAll("(?s)<rule\\b.*?</rule>", ""))
+                .results()
+                .filter(found -> zone.stream().allMatch(found.group(1)::equals))
+                .flatMap(found -> PortRange.of(found.group(2) + "/" + found.group(3)).stream());
     }
 
     /** Closes all that kha has opened. */

@@ -165,6 +165,13 @@ public final class KubeletStateRenewed extends DrainingStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
+        var unfit = StaticPolicies.refusal(seen.host(), cluster.node(seen.host()));
+        if (unfit.isPresent()
+                && Where.isNode(cluster, seen.host())
+                && (!isNode(seen, fleet)
+                        || due(seen, fleet).isPresent())) { // a kubelet that runs so has it from elsewhere
+            return unfit.get();
+        }
         if (due(seen, fleet).isEmpty()) {
             var now = PlannedFleet.unchanged(fleet);
             return changed(now.seen(seen.host()), now).isEmpty()

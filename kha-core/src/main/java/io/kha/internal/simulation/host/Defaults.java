@@ -79,11 +79,16 @@ public final class Defaults {
         var parts = HostParts.of(host);
         long free = host.diskFull() ? 0 : parts.freeKib;
         long used = parts.diskKib - free;
-        argv.stream()
-                .filter(a -> a.startsWith("/"))
-                .forEach(a -> out.append("/dev/vda1 " + parts.diskKib + " " + used + " " + free + " "
-                        + used * 100 / parts.diskKib + "% /\n"));
-        return Program.ok(out.toString());
+        var missing = new StringBuilder();
+        for (var path : argv.stream().filter(a -> a.startsWith("/")).toList()) {
+            if (host.file(path).exists()) {
+                out.append("/dev/vda1 " + parts.diskKib + " " + used + " " + free + " " + used * 100 / parts.diskKib
+                        + "% /\n");
+            } else {
+                missing.append("df: " + path + ": No such file or directory\n");
+            }
+        }
+        return new CommandAnswer(missing.isEmpty() ? 0 : 1, out.toString(), missing.toString());
     }
 
     private static CommandAnswer ls(SimulatedHost host, List<String> argv, byte[] input) {
