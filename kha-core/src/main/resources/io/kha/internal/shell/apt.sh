@@ -33,10 +33,7 @@ install() {
     }
     DEBIAN_FRONTEND=noninteractive SYSTEMD_OFFLINE=1
     export DEBIAN_FRONTEND SYSTEMD_OFFLINE
-    if [ -n "$cut" ]; then # apt does not check a list or a package again that it has fetched
-        aptget clean && rm -f -- /var/lib/apt/lists/*_* || return
-        aptget update # a source of others may fail
-    fi
+    [ -z "$cut" ] || renewed || return
     [ "$source" = - ] ||
         aptget update -o Dir::Etc::sourcelist="$source" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 || return
     # Services stay down while packages are installed; the file disarms itself should this shell be killed.
@@ -67,6 +64,26 @@ install() {
         set -- "$@" "${f%%=*}"
     done
     x apt-mark -- "$hold" "$@"
+}
+
+# apt does not check a list or a package again that it has fetched. What apt-cdrom or apt-offline has brought cannot be fetched again, so a
+# list goes only for a new one or if apt cannot read it, and a package only if dpkg cannot.
+renewed() {
+    lists=/var/lib/apt/lists
+    rm -rf -- "$lists.kha" && mkdir -m 755 -- "$lists.kha" || return
+    aptget update -o Dir::State::lists="$lists.kha" -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= # a source of others may fail
+    for f in "$lists.kha"/*_*; do
+        [ ! -f "$f" ] || mv -f -- "$f" "$lists/" || return
+    done
+    rm -rf -- "$lists.kha" /var/cache/apt/pkgcache.bin /var/cache/apt/srcpkgcache.bin || return
+    while f=$(apt-cache gencaches 2>&1 | sed -n "s|^E: .*\($lists/[^ ']*_[^ ']*\).*|\1|p" | sed 1q) && [ -f "$f" ]; do
+        rm -f -- "$f" || return
+    done
+    for f in /var/cache/apt/archives/*.deb; do
+        [ -f "$f" ] || continue
+        { dpkg-deb --ctrl-tarfile "$f" && dpkg-deb --fsys-tarfile "$f"; } >/dev/null 2>&1
+        [ "$?" != 2 ] || rm -f -- "$f" || return
+    done
 }
 
 # Installs again what a power cut may have damaged. A package that was only unpacked may lack others, and then apt does nothing else.

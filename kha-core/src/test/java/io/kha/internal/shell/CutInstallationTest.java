@@ -12,16 +12,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An installation counts only once it is flushed, and one that was cut off is done again. */
 class CutInstallationTest {
-    /** The machine's own files are left alone: rm only works in the test's folder, and the policy's file is moved there. */
+    /** The machine's own files are left alone: apt's folders and the policy's file are moved to the test's folder. */
     private static final String HOST = """
             W=$S
             command() { [ "$1" = -v ] && echo "/usr/bin/$2"; return 0; }
-            rm() { case $3 in "$S"/*) /bin/rm "$@" ;; *) echo "rm ${3%/*}" >>"$S/said" ;; esac; }
+            mkdir -p "$S/lists" "$S/archives"
+            apt-cache() { grep -ls damaged "$S"/lists/* | sed 's/.*/E: Unable to parse package file & (1)/' >&2; }
+            dpkg-deb() { ! grep -q damaged "$2" || return 2; }
             dpkg-query() { printf '%s\\n' 'ii  bash=5' 'iHR kubelet=1.36' 'rc  gone=1'; }
             rpm() { printf '%s\\n' bash-5.x86_64 kubelet-1.36.x86_64 gpg-pubkey-1-2; }
             tool() { [ "$1" != sync ] || echo "sync, noted: $(sed 1q "$S/installing")" >>"$S/said"; }
             x() {
-                echo "$*" | sed 's/ -y .*-packages//; s/.*excludes=all/dnf/' >>"$S/said"
+                echo "$*" | sed 's/ -y .*-packages//; s/.*excludes=all/dnf/; s/ -o Dir::State.*/ apart/' >>"$S/said"
+                case "$*" in *lists.kha*) echo new >"$S/lists.kha/online_Packages" ;; esac
                 case "$*" in *"$FAILS"*) [ -e "$S/failed" ] || { echo "$SAYING" | tee "$S/failed" >&2; return 100; } ;; esac
             }
             FAILS=nothing
@@ -31,7 +34,9 @@ class CutInstallationTest {
     Path folder;
 
     private List<String> calls(String script, int status) throws Exception {
-        var apt = Script.text("apt").replace("/usr/sbin/policy-rc.d", folder + "/policy");
+        var apt = Script.text("apt")
+                .replace("/usr/sbin/policy-rc.d", folder + "/policy")
+                .replaceAll("/var/(lib|cache)/apt", folder.toString());
         var said = Functions.said(
                 "S=" + folder + "\n" + apt + Script.text("rpm") + Script.text("install") + HOST + script);
         assertEquals("status " + status, said.get(said.size() - 1), said::toString);
@@ -55,9 +60,7 @@ class CutInstallationTest {
         Files.writeString(note(), "kubelet\nbash=5\nkubelet=1.35\n");
         assertEquals(
                 List.of(
-                        "apt-get clean",
-                        "rm /var/lib/apt/lists",
-                        "apt-get update",
+                        "apt-get update apart",
                         "apt-get install --reinstall kubelet=1.36",
                         "apt-get install --fix-broken --no-remove",
                         "apt-get install --reinstall kubelet=1.36",
@@ -72,14 +75,34 @@ class CutInstallationTest {
     void aDamagedListWithoutANoteIsFetchedAgain() throws Exception {
         var calls = calls(
                 "FAILS=sourcelist SAYING='E: Problem with MergeList'; installing a debs packages hold /x.list a", 0);
-        assertEquals(List.of("apt-get clean", "rm /var/lib/apt/lists"), calls.subList(1, 3));
+        assertEquals("apt-get update apart", calls.get(1));
+        assertEquals("new\n", Files.readString(folder.resolve("lists/online_Packages")));
+    }
+
+    @Test
+    void whatCannotBeFetchedAgainStaysUnlessItIsDamaged() throws Exception {
+        Files.writeString(note(), "kubelet\n");
+        var files = """
+                echo old | tee "$S"/lists/{online,cdrom}_Packages "$S/archives/good.deb"
+                echo damaged | tee "$S"/lists/{a,b}_Packages "$S/archives/bad.deb" "$S/pkgcache.bin"
+                """;
+        calls(files + "installing socat debs packages unhold - socat", 0);
+        try (var left = Files.walk(folder)) {
+            assertEquals(
+                    List.of("cdrom_Packages", "good.deb", "online_Packages"),
+                    left.map(file -> String.valueOf(file.getFileName()))
+                            .filter(name -> name.matches(".*(_Packages|deb|bin|kha)"))
+                            .sorted()
+                            .toList());
+        }
+        assertEquals("new\n", Files.readString(folder.resolve("lists/online_Packages")));
     }
 
     @Test
     void aFailureThatOnlyLooksLikeAPowerCutLeavesNoNote() throws Exception {
-        var proxy = "x() { echo 'E: Clearsigned file is not valid' >&2; case $* in *clean) ;; *) return 1 ;; esac; }\n";
+        var proxy = "x() { echo 'E: Clearsigned file is not valid' >&2; return 1; }\n";
         assertEquals(
-                List.of("rm /var/lib/apt/lists", "sync, noted: kubelet"),
+                List.of("sync, noted: kubelet"),
                 calls(proxy + "installing kubelet debs packages hold /x.list kubelet", 1));
         assertFalse(Files.exists(note()));
     }
