@@ -17,6 +17,6 @@ final class CheckCommand extends ClusterCommand {
 
     @Override
     int run(Kha kha, Cluster cluster) {
-        return reported(kha.checkHosts(cluster));
+        return reported(Interruption.cleansUp(terminal().err(), () -> kha.checkHosts(cluster)));
     }
 }

@@ -24,6 +24,16 @@ final class Interruption {
         return stoppedBy(Thread.currentThread()::interrupt, work);
     }
 
+    /** For a check, which removes what it has started on the hosts when it is interrupted. */
+    static <T> T cleansUp(PrintStream err, Supplier<T> work) {
+        var worker = Thread.currentThread();
+        Runnable stop = () -> {
+            err.println("\nStopping: kha first removes what it has started on the hosts.");
+            worker.interrupt();
+        };
+        return stoppedBy(stop, work);
+    }
+
     private static <T> T stoppedBy(Runnable stop, Supplier<T> work) {
         var ended = new CompletableFuture<Boolean>();
         // The hook stays, because one cannot be removed once the JVM is stopping.

@@ -18,6 +18,7 @@ final class Verify extends ClusterCommand {
 
     @Override
     int run(Kha kha, Cluster cluster) {
-        return reported(deep ? kha.verifyDeeply(cluster) : kha.verify(cluster));
+        return reported(
+                deep ? Interruption.cleansUp(terminal().err(), () -> kha.verifyDeeply(cluster)) : kha.verify(cluster));
     }
 }

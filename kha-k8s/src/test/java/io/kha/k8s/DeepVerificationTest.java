@@ -2,18 +2,22 @@ package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Hardening;
 import io.kha.Host;
+import io.kha.InterruptedRunException;
 import io.kha.Kha;
+import io.kha.Loss;
 import io.kha.Programs;
 import io.kha.Report;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.testing.Fault;
+import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -174,6 +178,52 @@ class DeepVerificationTest {
     void withoutAnApiNothingIsTried() {
         fleet.crash(fleet.host("m1"));
         says("the checks with pods could not be made", kha.verifyDeeply(cluster));
+    }
+
+    private static boolean deletes(Point point) {
+        return point.op() != null && point.op().describe().startsWith("DELETE");
+    }
+
+    @Test
+    void aRefusedDeletionHoldsUpNoOther() {
+        fleet.failAt(DeepVerificationTest::deletes, Fault.exit(1, "HTTP 403: protected"));
+        says("HTTP 403: protected", kha.verifyDeeply(cluster));
+        assertEquals(1, objects(fleet).size());
+    }
+
+    @Test
+    void anInterruptionOfTheCleanupLeavesNothing() {
+        fleet.failAt(
+                point -> {
+                    if (deletes(point) && objects(fleet).size() == 5) {
+                        Thread.currentThread().interrupt();
+                    }
+                    return false;
+                },
+                Fault.silence());
+        assertThrows(InterruptedRunException.class, () -> kha.verifyDeeply(cluster));
+        assertTrue(Thread.interrupted());
+        assertEquals(List.of(), objects(fleet));
+    }
+
+    @Test
+    void podsThatWereLeftAreNoLossAndHoldUpNoDrain() {
+        fleet.failAlways(DeepVerificationTest::deletes, Fault.lostBefore());
+        kha.verifyDeeply(cluster);
+        fleet.clearFailures();
+        assertEquals(5, objects(fleet).size());
+        var smaller = cluster.with(c -> c.workers(cluster.host("w1")).leaving(List.of(cluster.host("w2"))));
+        var plan = kha.plan(smaller);
+        assertTrue(plan.destroys().stream().noneMatch(loss -> loss.kind().equals(Loss.POD)), plan::toString);
+        kha.apply(plan).orThrow();
+
+        var other =
+                "{metadata: {name: mine, labels: {io.kha/verify: x}}, spec: {nodeName: w1, containers: [{name: c, image: 'a:1'}]}}";
+        fleet.ask("POST", "/api/v1/namespaces/default/pods", "application/json", other);
+        says(
+                "default/mine",
+                kha.plan(cluster.with(c -> c.workers(List.of()).leaving(List.of(cluster.host("w1")))))
+                        .destroys());
     }
 
     @Test

@@ -234,7 +234,12 @@ public final class DeepVerification {
         var remedy = "the next deep verification deletes them again; so does: kubectl -n kube-system delete"
                 + " pod,service,networkpolicy -l " + ProbeObjects.LABEL;
         try {
-            objects.delete();
+            try {
+                objects.delete();
+            } catch (InterruptedException e) { // who stops the run still wants its objects gone
+                objects.delete();
+                throw e;
+            }
             var end = target.now().plus(STOP);
             var left = objects.all();
             while (!left.isEmpty() && target.now().isBefore(end)) {

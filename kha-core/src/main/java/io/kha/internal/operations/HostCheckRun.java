@@ -106,13 +106,21 @@ public final class HostCheckRun {
         // Listeners have to last through three executions on all hosts, of which only some run at once.
         var life = Duration.ofSeconds(
                 60 + 15L * incoming.size() / engine.connections().parallelism());
-        var listening = ask(incoming, (host, links) -> probe.listen(links, life, closed.contains(host)));
-        incoming.keySet().retainAll(listening.keySet());
-        var links = all.stream()
-                .filter(link -> !untried.contains(link.from()) && !untried.contains(link.to()))
-                .toList();
-        var sent = ask(by(Link::from, links), (host, its) -> probe.send(its, mtus));
-        var arrived = ask(incoming, (host, its) -> probe.collect());
+        List<Link> links;
+        Map<Host, Map<String, String>> sent;
+        Map<Host, Map<String, String>> arrived;
+        try {
+            var listening = ask(incoming, (host, its) -> probe.listen(its, life, closed.contains(host)));
+            incoming.keySet().retainAll(listening.keySet());
+            links = all.stream()
+                    .filter(link -> !untried.contains(link.from()) && !untried.contains(link.to()))
+                    .toList();
+            sent = ask(by(Link::from, links), (host, its) -> probe.send(its, mtus));
+            arrived = ask(incoming, (host, its) -> probe.collect());
+        } catch (InterruptedException e) {
+            ask(incoming, (host, its) -> probe.collect()); // ends the listeners
+            throw e;
+        }
         var faults = new LinkFaults();
         for (var link : links) {
             var sender = sent.get(link.from());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.transport.ApiAnswer;
@@ -12,6 +13,7 @@ import io.kha.transport.Connection;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,7 @@ import java.util.Map;
  * @param run the value of their label, and the name of the Service. Each run has its own, so that no cache knows it
  */
 public record ProbeObjects(Connection api, String run) {
-    public static final String LABEL = "io.kha/verify";
+    public static final String LABEL = Workloads.PROBE_LABEL;
 
     private static final String CORE = "/api/v1/namespaces/kube-system/";
     private static final String PODS = CORE + "pods";
@@ -78,10 +80,20 @@ public record ProbeObjects(Connection api, String run) {
         return paths;
     }
 
-    /** Deletes the objects of all runs. Pods stay until their kubelets have stopped them. */
+    /** Deletes the objects of all runs. Pods stay until their kubelets have stopped them. A refusal is thrown when all were tried. */
     void delete() throws InterruptedException {
+        var refusals = new ArrayList<KhaException>();
         for (var path : all()) {
-            send("DELETE", path, "");
+            try {
+                send("DELETE", path, "");
+            } catch (TransportException e) {
+                throw e; // each further request would wait as long
+            } catch (KhaException e) {
+                refusals.add(e);
+            }
+        }
+        if (!refusals.isEmpty()) {
+            throw refusals.get(0);
         }
     }
 

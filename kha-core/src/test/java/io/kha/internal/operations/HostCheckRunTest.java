@@ -1,6 +1,7 @@
 package io.kha.internal.operations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Chart;
@@ -12,6 +13,7 @@ import io.kha.Etcd;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Hosts;
+import io.kha.InterruptedRunException;
 import io.kha.Kha;
 import io.kha.Pool;
 import io.kha.internal.model.IpFamily;
@@ -20,11 +22,14 @@ import io.kha.internal.recipe.diagnosis.DiskTimes;
 import io.kha.internal.recipe.diagnosis.Link;
 import io.kha.internal.recipe.diagnosis.LinkFaults;
 import io.kha.internal.util.Lists;
+import io.kha.testing.Fault;
+import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +71,24 @@ class HostCheckRunTest {
         assertEquals(List.of(), check(fleet, CLUSTER));
         CLUSTER.hosts().forEach(host -> assertEquals(4, fleet.executions().get(host.name())));
         assertEquals(before, fleet.hosts().stream().map(host -> host.snapshot()).toList());
+    }
+
+    @Test
+    void anInterruptedCheckEndsItsListeners() {
+        var fleet = SimulatedFleet.of(CLUSTER);
+        var reads = new AtomicInteger();
+        fleet.failAt(
+                point -> {
+                    if (point.kind() == Point.Kind.READS
+                            && reads.incrementAndGet() == 2 * CLUSTER.hosts().size()) {
+                        Thread.currentThread().interrupt(); // all listen now
+                    }
+                    return false;
+                },
+                Fault.silence());
+        assertThrows(InterruptedRunException.class, () -> check(fleet, CLUSTER));
+        assertTrue(Thread.interrupted());
+        CLUSTER.hosts().forEach(host -> assertEquals(3, fleet.executions().get(host.name())));
     }
 
     @Test

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** Finds the pods and volumes that are lost with a node. Each list of the API is read once, for all nodes, and only when it is needed. */
 public record Workloads(Fleet fleet) {
+    /** The label of the objects of a deep verification, in kube-system. */
+    public static final String PROBE_LABEL = "io.kha/verify";
 
     /** What is lost when the pods of a node are evicted or deleted. */
     public List<Loss> evicted(String step, Host node) {
@@ -89,7 +91,7 @@ public record Workloads(Fleet fleet) {
     private List<JsonNode> pods(String node) {
         Map<String, List<JsonNode>> byNode =
                 FleetCache.get(fleet, ApiLists.PODS, () -> ApiLists.items(fleet, ApiLists.PODS).stream()
-                        .filter(Workloads::isEvicted)
+                        .filter(pod -> isEvicted(pod) && !isProbe(pod))
                         .collect(Collectors.groupingBy(
                                 pod -> pod.at("/spec/nodeName").asText())));
         return byNode.getOrDefault(node, List.of());
@@ -103,6 +105,12 @@ public record Workloads(Fleet fleet) {
                         .contains(pod.at("/status/phase").asText())
                 && pod.at("/metadata/ownerReferences").findValuesAsText("kind").stream()
                         .noneMatch(kind -> kind.contains("DaemonSet"));
+    }
+
+    /** A deep verification that was killed leaves these, and nobody misses them. */
+    private static boolean isProbe(JsonNode pod) {
+        return pod.at("/metadata/namespace").asText().equals("kube-system")
+                && pod.at("/metadata/labels").has(PROBE_LABEL);
     }
 
     private static boolean hasEmptyDir(JsonNode pod) {
