@@ -353,6 +353,12 @@ class InvalidClusterTest {
 
                 // Ports.
                 say(
+                        c -> c.kubeadm(k -> k.kubelet(Map.of("port", 10_257))),
+                        "ports: port 10257 is used by kube-controller-manager and kubelet on ip-10-0-0-1, ip-10-0-0-2, ip-10-0-0-3"),
+                say(
+                        c -> c.pools(Pool.named("p").hosts("10.0.0.44").kubeletArgs(Map.of("port", "10256"))),
+                        "ports: port 10256 is used by kubelet and kube-proxy's health on ip-10-0-0-44"),
+                say(
                         c -> c.endpoint(VIP.port(6443)),
                         "ports: port 6443 is used by kube-apiserver and nginx on ip-10-0-0-1, ip-10-0-0-2, ip-10-0-0-3"),
                 say(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Cancellation;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Drill;
@@ -56,6 +57,21 @@ class DrillTest {
         for (var host : fleet.hosts()) {
             assertFalse(host.file("/usr/local/sbin/kha-drill").isFile(), host::name);
         }
+    }
+
+    @Test
+    void thePortsOfPodsAreCheckedBeforeADrillAndNotWhileItWaits() {
+        var pod = "{metadata: {name: late}, spec: {nodeName: "
+                + cluster.masters().get(0).name()
+                + ", containers: [{name: c, image: 'a:1', ports: [{containerPort: 1, hostPort: 10250}]}]}}";
+        var drill = kha.drill(cluster, d -> d.parts(Drill.ETCD));
+        var report = kha.run(
+                drill,
+                line -> fleet.ask("POST", "/api/v1/namespaces/default/pods", "application/json", pod),
+                Cancellation.create());
+        assertTrue(report.passed(), report::toString);
+        var refusal = assertThrows(KhaException.class, () -> kha.drill(cluster));
+        assertTrue(refusal.toString().contains("default/late"), refusal::toString);
     }
 
     @Test

@@ -117,6 +117,14 @@ class NetworkTrapsTest extends WithSnapshots {
     }
 
     @Test
+    void aKubeletsOwnPortCountsInPlaceOfTheUsualOne() {
+        start(SimulatedFleet.of(hosts));
+        cluster = cluster.with(c -> c.kubeadm(k -> k.kubelet(Map.of("port", 11_250))));
+        has(with("{containerPort: 11250}", ", hostNetwork: true"), "the port 11250 of the kubelet", "ERROR");
+        lacks(with("{containerPort: 10250}", ", hostNetwork: true"), "the port ");
+    }
+
+    @Test
     void verifyNamesAPodThatHasTheEndpointsPort() {
         build("units");
         var pod =

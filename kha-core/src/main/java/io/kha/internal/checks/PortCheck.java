@@ -2,7 +2,9 @@ package io.kha.internal.checks;
 
 import io.kha.Host;
 import io.kha.NodeProxy;
+import io.kha.Pool;
 import io.kha.internal.model.Draft;
+import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,8 +32,10 @@ final class PortCheck implements Check {
         Map<Clash, String> settings = new HashMap<>();
         var workers = Set.copyOf(draft.workers());
         var members = draft.etcdMembers();
+        var pools = draft.poolsByHost();
         for (Host host : draft.hosts()) {
-            listeners(host, workers, members, draft).forEach((port, listeners) -> {
+            int kubelet = NeededTraffic.kubeletPort(draft.kubeadm(), pools.getOrDefault(host, Pool.named("")));
+            listeners(host, kubelet, workers, members, draft).forEach((port, listeners) -> {
                 if (listeners.size() > 1) {
                     var clash = new Clash(
                             port, listeners.stream().map(Listener::program).collect(Collectors.joining(" and ")));
@@ -51,7 +55,7 @@ final class PortCheck implements Check {
     }
 
     private static Map<Integer, List<Listener>> listeners(
-            Host host, Set<Host> workers, List<Host> members, Draft draft) {
+            Host host, int kubeletPort, Set<Host> workers, List<Host> members, Draft draft) {
         var at = new TreeMap<Integer, List<Listener>>();
         boolean master = draft.masters().contains(host);
         listen(at, host.port(), "sshd", 22, master ? "masters" : "workers");
@@ -73,7 +77,7 @@ final class PortCheck implements Check {
             }
             listen(at, 10248, "kubelet's health");
             listen(at, 10249, "kube-proxy's metrics");
-            listen(at, 10250, "kubelet");
+            listen(at, kubeletPort, "kubelet");
             listen(at, 10256, "kube-proxy's health");
         }
         if (members.contains(host)) {

@@ -125,7 +125,7 @@ public final class DrillRun {
         var recovery = part.equals(Drill.HOST) ? BOOT : RECOVERY;
         healthy = await(users, recovery, () -> {
                     leader(Leader.CONTROLLER_MANAGER); // for the time line, as all others
-                    return Optional.of(target.verify()).filter(Report::healthy);
+                    return Optional.of(target.verifyAgain()).filter(Report::healthy);
                 })
                 .isPresent();
         if (!healthy) {

@@ -3,6 +3,7 @@ package io.kha.internal.nodes;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.NodeProxy;
+import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.util.Ip;
 import java.util.HashMap;
 import java.util.List;
@@ -11,9 +12,18 @@ import java.util.Optional;
 
 /** The TCP ports that a pod must leave to the cluster's programs. With a hostPort it gets their connections, though they run on. */
 public final class ServedPorts {
+    /** The check of this, which lists the pods of all nodes. */
+    public static final String CHECK = "network/ports";
+
     public static final String REMEDY = "give the pods another port, or keep them off these nodes";
 
     private ServedPorts() {}
+
+    /** What to do where the API does not reach a kubelet. */
+    public static String toReachKubelet(Host node, Cluster cluster) {
+        return "let the masters connect to the kubelet's port on this host (TCP "
+                + NeededTraffic.kubeletPort(cluster, node) + "); if they can, read `journalctl -u kubelet` there";
+    }
 
     /**
      * The port and its program in words; empty if a pod may have it on this node.
@@ -28,7 +38,7 @@ public final class ServedPorts {
         boolean master = cluster.masters().contains(node);
         var ports = new HashMap<Integer, String>();
         if (own) {
-            ports.put(10250, "the kubelet");
+            ports.put(NeededTraffic.kubeletPort(cluster, node), "the kubelet");
         }
         if (own && master) {
             ports.put(cluster.kubeadm().bindPort(), "the apiserver");

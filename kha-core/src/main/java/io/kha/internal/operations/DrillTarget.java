@@ -7,6 +7,7 @@ import io.kha.KhaException;
 import io.kha.Report;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostLocks;
+import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.recipe.endpoint.VipPart;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
@@ -29,6 +30,12 @@ public record DrillTarget(
     /** All findings of now. */
     public Report verify() throws InterruptedException {
         return Verification.of(engine, cluster, inventory, checks, List.of());
+    }
+
+    /** For a wait: without the check that lists all pods, whose ports a drill does not change. */
+    public Report verifyAgain() throws InterruptedException {
+        var light = checks.stream().filter(check -> !check.id().equals(ServedPorts.CHECK));
+        return Verification.of(engine, cluster, inventory, light.toList(), List.of());
     }
 
     /**

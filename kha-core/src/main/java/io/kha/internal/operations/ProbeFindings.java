@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.remedy.Remedy;
 import io.kha.transport.CommandAnswer;
 import java.util.ArrayList;
@@ -24,9 +25,6 @@ final class ProbeFindings {
     private static final String UPSTREAM = "deep/upstream";
     static final List<String> CHECKS =
             List.of(PODS, LOGS, EXEC, SIGNALS, NETWORK, MTU, SERVICE, DNS, UPSTREAM, CLEANUP);
-
-    private static final String KUBELET =
-            "let the masters connect to the kubelet's port on this host (TCP 10250); if they can, read `journalctl -u kubelet` there";
 
     private final Cluster cluster;
     private final List<Finding> all = new ArrayList<>();
@@ -51,8 +49,9 @@ final class ProbeFindings {
      */
     void add(ProbePod pod, String peer, CommandAnswer logs, CommandAnswer probe) {
         var node = pod.node().name();
+        var kubelet = ServedPorts.toReachKubelet(pod.node(), cluster);
         if (!logs.ok() || ProbePod.found("signal", logs.out()).isEmpty()) {
-            error(LOGS, node, "`kubectl logs` does not show what a pod has written: " + said(logs), KUBELET);
+            error(LOGS, node, "`kubectl logs` does not show what a pod has written: " + said(logs), kubelet);
         }
         if (!probe.ok()) {
             error(
@@ -60,7 +59,7 @@ final class ProbeFindings {
                     node,
                     "`kubectl exec` fails, so the network, the Service and DNS were not tried from this node, or not to the end: "
                             + said(probe),
-                    KUBELET);
+                    kubelet);
         }
         // Some kernels give only the processes of exec a label that may not signal.
         Stream.of(logs, probe)

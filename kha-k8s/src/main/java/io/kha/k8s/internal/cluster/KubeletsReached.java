@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.ServedPorts;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -43,7 +44,7 @@ final class KubeletsReached extends ApiCheck {
                                 + PodsReached.words(answer),
                         answer.body().contains("x509:")
                                 ? "the apiserver refuses the kubelet's certificate: apply a plan with pki.kubeletServingCertificates, or renew the certificate that you gave the kubelet"
-                                : "let the masters connect to the kubelet's port on this host (TCP 10250); if they can, read `journalctl -u kubelet` there");
+                                : ServedPorts.toReachKubelet(question.getKey(), fleet.cluster()));
             }
             if (answer.status() == 0) {
                 return; // after a timeout, the other kubelets were not asked

@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.ServedPorts;
 import io.kha.k8s.internal.json.Doc;
-import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
@@ -14,11 +13,13 @@ import java.util.stream.Stream;
 
 /** {@code network/ports}: no pod has a port of the endpoint or the control plane, whoever has made it. */
 final class PortsLeftFree extends ApiCheck {
-    private static final String PODS = "/api/v1/pods";
+    /** Every node serves its kubelet's port, and no selector tells pods with a hostPort. */
+    static final String PODS =
+            "/api/v1/pods?fieldSelector=status.phase%21%3DSucceeded,status.phase%21%3DFailed,spec.nodeName%21%3D";
 
     @Override
     public String id() {
-        return "network/ports";
+        return ServedPorts.CHECK;
     }
 
     @Override
@@ -32,7 +33,7 @@ final class PortsLeftFree extends ApiCheck {
                 .collect(Collectors.toMap(Host::name, node -> node));
         for (var pod : Doc.list(api, PODS)) {
             var node = nodes.get(pod.text("spec", "nodeName"));
-            if (node == null || Pods.ended(pod) || pod.has("metadata", "annotations", "kubernetes.io/config.mirror")) {
+            if (node == null || pod.has("metadata", "annotations", "kubernetes.io/config.mirror")) {
                 continue;
             }
             var name = "the pod " + pod.text("metadata", "namespace") + "/" + pod.name();
