@@ -17,6 +17,7 @@ layer_recipe() {
     declare -f make_base; cat "$lab_home"/files/{mounts,kha-lab-mounts.service}
     case $1 in
         base) ;;
+        debian13) declare -f make_debian13 apt_in runtime_in containerd_config fill_containerd1; cat "$lab_home/files/runc" ;;
         redhat) declare -f apt_in rpm_close fill_redhat redhat_database; echo "${redhat_packages[@]}" "${redhat_lacks[@]}"; redhat_files host provided ;;
         *) declare -f apt_in runtime_in containerd_config "make_$1" "fill_$1"; cat "$lab_home/files/runc" ;;
     esac
@@ -31,7 +32,10 @@ runtime_layer() {
 }
 
 # node_layer: what the nodes of this lab have over the base.
-node_layer() { if [ "$family" = redhat ]; then echo redhat; else runtime_layer "$version" "$runtime"; fi; }
+node_layer() { if [ "$family" = debian ]; then runtime_layer "$version" "$runtime"; else echo "$family"; fi; }
+
+# node_layers: all that lies under a node's disk, the uppermost first.
+node_layers() { if [ "$family" = debian13 ]; then layer debian13; else echo "$(layer "$(node_layer)"):$(layer base)"; fi; }
 
 need_layer() {
     local folder; folder=$(layer "$1")
@@ -113,6 +117,9 @@ runtime_in() {
     dpkg-divert --root "$root" --local --rename --divert /usr/lib/kha-lab/runc --add /usr/sbin/runc
     install -m 755 "$lab_home/files/runc" "$root/usr/sbin/runc"
 }
+
+# A whole file system, with that release's own containerd.
+make_debian13() { lab_suite=trixie make_base "$1"; lab_suite=trixie fill_containerd1 "$1"; }
 
 make_docker() { over_base "$1" fill_docker; }
 fill_docker() {

@@ -4,10 +4,13 @@
 is_up() { [ -e "$lab_settings" ]; }
 need_up() { need_root; is_up || fail "no lab is up" "Start one: $0 up"; . "$lab_settings"; }
 all_nodes() { names master "$masters"; names worker "$workers"; }
-need_node() { grep -qx -- "$1" <<<"$(all_nodes)" || fail "there is no node '$1'" "Nodes: $(all_nodes | paste -sd' ')"; }
+need_node() {
+    local node
+    for node; do grep -qx -- "$node" <<<"$(all_nodes)" || fail "there is no node '$node'" "Nodes: $(all_nodes | paste -sd' ')"; done
+}
 need_root() { [ "$(id -u)" = 0 ] || fail "the lab needs root: it makes network namespaces, mounts and cgroups"; }
 
-machine_packages=(systemd-container debootstrap debian-archive-keyring iproute2 openssh-client util-linux procps kmod gcc libc6-dev gpg gpg-agent gpgconf)
+machine_packages=(systemd-container debootstrap debian-archive-keyring iproute2 openssh-client util-linux mount e2fsprogs procps kmod gcc libc6-dev gpg gpg-agent gpgconf)
 
 # prepare WHAT RUNTIME: everything that is kept in the cache. Sets $version and $runtime.
 prepare() {
@@ -16,17 +19,19 @@ prepare() {
     if [[ $1 =~ ^v?1\.[0-9]+$ ]]; then kubernetes_of_minor "${1#v}"; else kubernetes_find "$1"; fi
     runtime=$2
     [ -n "$runtime" ] || { if at_least "$version" 1.24; then runtime=containerd; else runtime=docker; fi; }
+    [ "$family:$runtime" != debian13:docker ] || fail "hosts with Debian 13 have only containerd" "Take Kubernetes 1.24 or later, or --runtime containerd."
     [ "$family" != redhat ] || need rpm createrepo-c
     need_layer base
     [ "$(node_layer)" != containerd2 ] || need_part sid containerd
     need_layer "$(node_layer)"
+    need_coredns
     kubernetes_prepare
     [ "$family" != redhat ] || { need_distribution; need_docker; need_kubernetes_rpms; }
     exec 8>&-
 }
 
 cluster_up() {
-    local want node failed=0 process processes=()
+    local want node nodes
     want=$(printf 'masters=%s workers=%s version=%s runtime=%s family=%s' "$masters" "$workers" "$version" "$runtime" "$family")
     [ "$lab_ip" = 4 ] || want+=" lab_ip=$lab_ip"
     if is_up && [ "$(cat "$lab_settings")" != "$want" ]; then
@@ -41,15 +46,22 @@ cluster_up() {
     for node in $(all_nodes); do node_make "$node"; done
     write_known_hosts
     packages_serve
+    names_serve
     if ! all_run; then
         say "booting $(all_nodes | paste -sd' ') ..."
         local began=$SECONDS
-        for node in $(all_nodes); do node_boot "$node" & processes+=($!); done
-        for process in "${processes[@]}"; do wait "$process" || failed=1; done
-        [ $failed = 0 ] || fail "not every node came up"
+        mapfile -t nodes < <(all_nodes)
+        boot_together "${nodes[@]}"
         say "booted in $((SECONDS - began)) s"
     fi
     say "up: $masters masters, $workers workers, Kubernetes $version, $runtime, $family. Next: $0 status; eval \"\$($0 env)\""
+}
+
+boot_together() { # NODE..
+    local node process processes=() failed=0
+    for node; do node_boot "$node" & processes+=($!); done
+    for process in "${processes[@]}"; do wait "$process" || failed=1; done
+    [ $failed = 0 ] || fail "not every node came up"
 }
 
 all_run() { local node; for node in $(all_nodes); do node_booted "$node" || return 1; done; }

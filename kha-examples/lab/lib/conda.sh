@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Kubernetes from conda-forge, by micromamba, for where the official archives are out of reach. Takes seconds.
+# From conda-forge, by micromamba: CoreDNS, and Kubernetes for where the official archives are out of reach. Takes seconds.
 
 conda_newest=1.34.3
 
@@ -18,5 +18,15 @@ kubernetes_from_conda() {
     rm -rf "$folder"
     long "fetching Kubernetes $1 from conda-forge" conda "$1" "$folder"
     kubernetes_from_folder "$folder/bin"
+    rm -rf "$folder"
+}
+
+# need_coredns: a real CoreDNS among the extras, unless there is one. Without micromamba the clusters get a stand-in.
+need_coredns() {
+    local folder=$lab_cache/build/conda-coredns program=$lab_cache/kubernetes/extras/coredns
+    [ ! -x "$program" ] && command -v micromamba >/dev/null || return 0
+    rm -rf "$folder"
+    long "fetching CoreDNS from conda-forge" outside micromamba create --yes --prefix "$folder" --override-channels --channel conda-forge coredns
+    install -D "$folder/bin/coredns" "$program"
     rm -rf "$folder"
 }

@@ -48,7 +48,7 @@ kubernetes_from_folder() {
 # kubernetes_prepare: node files, images and packages of $version, unless they are there and nothing changed since.
 kubernetes_prepare() {
     local folder recipe; folder=$(version_folder "$version")
-    recipe=$({ cat "$lab_home"/lib/{image,images,kubernetes,packages}.sh "$lab_home"/files/{pause.c,dns.c,nginx,etcd,crictl,kubelet.service,10-kubeadm.conf,10-kubeadm-before-1.11.conf}
+    recipe=$({ cat "$lab_home"/lib/{image,images,kubernetes,packages}.sh "$lab_home"/files/{pause.c,dns.c,coredns,nginx,etcd,crictl,kubelet.service,10-kubeadm.conf,10-kubeadm-before-1.11.conf}
         layer base; stat -L -c '%n %s %Y' "$folder"/kube* "$lab_cache"/kubernetes/extras/* 2>/dev/null || true; } | digest_of -)
     [ "$(cat "$folder/prepared" 2>/dev/null)" != "$recipe" ] || return 0
     rm -f "$folder/prepared"

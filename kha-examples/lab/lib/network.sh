@@ -23,6 +23,14 @@ network_up() {
     ip -n "$lab_name" link set "$lab_bridge" up
 }
 
+# names_serve: with a real CoreDNS the gateway refuses in words, as a site's name server without Internet does. Else its port is closed.
+names_serve() {
+    local program=$lab_cache/kubernetes/extras/coredns
+    [ -x "$program" ] || return 0
+    printf '. {\n template ANY ANY {\n  rcode REFUSED\n }\n}\n' >"$lab_state/Corefile"
+    service_runs names || service_start names "$program" -conf "$lab_state/Corefile"
+}
+
 network_down() {
     [ ! -e "$network_namespace-machine" ] || ip netns delete "$lab_name-machine"
     [ ! -e "$network_namespace" ] || ip netns delete "$lab_name"

@@ -5,7 +5,7 @@ node_folder() { echo "$lab_state/nodes/$1"; }
 node_root() { echo "$lab_state/nodes/$1/root"; }
 node_runs() { [ -n "$(cgroup_processes "$1")" ]; }
 
-# The file systems in these folders are plain folders of the machine: overlay over overlay does not work.
+# The file systems in these folders are plain folders of the disk: overlay over overlay does not work.
 node_plain=(/var/lib/containerd /var/lib/docker /var/lib/kubelet)
 
 # node_make NODE: its disk with everything that tells it from the others. Nothing if it is there.
@@ -27,6 +27,7 @@ node_make() {
     node_login "$root" 1001 home/dev
     node_modules "$root"
     if [ "$family" = redhat ]; then node_redhat "$root"; else node_runtime "$root"; fi
+    disk_flush "$node"
     touch "$folder/made"
 }
 
@@ -38,12 +39,13 @@ node_network() {
 }
 
 node_mount() {
-    local folder root; folder=$(node_folder "$1"); root=$(node_root "$1")
-    mkdir -p "$folder"/{disk,work,root} "${node_plain[@]/#/$folder/plain}"
+    local folder root disk; folder=$(node_folder "$1"); root=$(node_root "$1"); disk=$(disk_folder "$1")
+    disk_mount "$1"
+    mkdir -p "$disk"/{changes,work} "$root" "${node_plain[@]/#/$disk/plain}"
     if mountpoint -q "$root"; then return; fi
     # A disk belongs to the layers it was made over.
-    [ -e "$folder/layers" ] || echo "$(layer "$(node_layer)"):$(layer base)" >"$folder/layers"
-    mount -t overlay overlay -o "lowerdir=$(cat "$folder/layers"),upperdir=$folder/disk,workdir=$folder/work" "$root" ||
+    [ -e "$folder/layers" ] || node_layers >"$folder/layers"
+    mount -t overlay overlay -o "lowerdir=$(cat "$folder/layers"),upperdir=$disk/changes,workdir=$disk/work" "$root" ||
         fail "the disk of $1 cannot be mounted" "The layers it was made over may be gone. Start afresh: $0 down, then $0 up"
 }
 
@@ -112,13 +114,15 @@ node_start() {
 # node_run NODE: from switched on to switched off. A node that restarts ends systemd-nspawn with 133, and is started again.
 node_run() {
     local node=$1 folder plain bind=() status; folder=$(node_folder "$1")
-    for plain in "${node_plain[@]}"; do bind+=("--bind=$folder/plain$plain:$plain"); done
+    for plain in "${node_plain[@]}"; do bind+=("--bind=$(disk_folder "$node")/plain$plain:$plain"); done
     [ ! -d "/lib/modules/$(uname -r)" ] || bind+=("--bind-ro=/lib/modules/$(uname -r)")
     while true; do
         status=0
         inside systemd-nspawn -q -D "$(node_root "$node")" -M "$lab_name-$node" --hostname="$node" \
             --register=no --keep-unit --network-veth-extra="$(cable "$node"):eth0" --resolv-conf=off --timezone=off --link-journal=no \
-            --capability=all --system-call-filter=@known --bind=/dev/kmsg "${bind[@]}" --boot || status=$?
+            --capability=all --system-call-filter=@known --bind=/dev/kmsg "${bind[@]}" --boot \
+            SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 || status=$? # without this, Debian 13 does not boot where the machine has cgroups of version 1
+        disk_flush "$node" # as a kernel does when it is shut down
         [ $status = 133 ] || exit $status
         rm -f "$folder/booted"
         unplug "$node"
@@ -153,15 +157,22 @@ node_ssh() {
     inside ssh -i "$lab_key" -o UserKnownHostsFile="$lab_known_hosts" -o StrictHostKeyChecking=yes -o IdentitiesOnly=yes -o LogLevel=ERROR "root@$(address "$1")" "${@:2}"
 }
 
-# node_crash NODE: power off without a word, so the cable goes first: the kernel would say goodbye for every connection. Its disk stays.
-node_crash() { unplug "$1"; cgroup_kill "$1"; }
+# node_crash NODE..: power off without a word. The cable goes first, or the kernel would say goodbye for every connection. The disk is next,
+# or the mounts of ending containers would flush it.
+node_crash() {
+    local node
+    for node; do cut_node "$node" 2>/dev/null || true; done # one that is off has no cable
+    for node; do disk_cut "$node"; done
+    for node; do unplug "$node"; node_unmount "$node"; node_mount "$node"; done
+}
+
+node_unmount() { cgroup_kill "$1"; unmount "$(node_root "$1")"; unmount "$(disk_folder "$1")"; }
 
 # node_wipe NODE: another machine takes its place.
 node_wipe() { node_crash "$1"; node_remove "$1"; node_make "$1"; write_known_hosts; node_boot "$1"; }
 
 node_remove() {
-    local root; root=$(node_root "$1")
-    cgroup_kill "$1"
-    while mountpoint -q "$root"; do umount "$root" 2>/dev/null || umount -l "$root"; done
+    disk_cut "$1" # nothing has to be written any more
+    node_unmount "$1"
     rm -rf --one-file-system "$(node_folder "$1")"
 }

@@ -19,7 +19,7 @@ lab_apt_port=8000
 lab_suite=bookworm                                     # what the nodes run
 lab_password=lab-password                              # of the user `dev` on every node
 lab_usual_version=1.36.2
-lab_family=${KHA_LAB_FAMILY:-debian}                   # what the nodes seem to be: debian, or redhat (Rocky Linux 9)
+lab_family=${KHA_LAB_FAMILY:-debian}                   # what the nodes seem to be: debian (12), debian13, or redhat (Rocky Linux 9)
 
 lab_settings=$lab_state/settings                       # what `up` was asked for
 lab_key=$lab_state/key

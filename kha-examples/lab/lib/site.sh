@@ -9,6 +9,7 @@
 site=$lab_cache/site
 site_port=8001
 registry_port=5000
+site_flannel_programs=$lab_cache/kubernetes/extras/flannel-0.27.4
 
 # lab_site fill VERSION.. | on | off
 lab_site() {
@@ -34,6 +35,7 @@ site_fill() {
         site_made "v$each" "$(cat "$folder/prepared") $(containerd_version)" site_kubernetes "$each"
     done
     site_made tools "$(stat -c '%n %s %Y' "$(part sid '')"*/usr/bin/*)" site_tools
+    [ ! -x "$site_flannel_programs/flanneld" ] || site_made flannel "$(stat -L -c '%s %Y' "$site_flannel_programs"/*)" site_flannel
     [ -z "${KHA_LAB_HELM_4:-}" ] || site_made helm "$(stat -L -c '%s %Y' "$KHA_LAB_HELM_4"; cat "$lab_home/files/web.yaml")" site_helm
 }
 
@@ -93,6 +95,13 @@ site_tools() {
     gpgconf --homedir "$lab_cache/gpg" --kill all
     printf '%s: %s\n' etcd "$etcd" cni "$cni" containerd "$containerd" runc "$runc" >"$site/versions"
     rm -rf "$work"
+}
+
+# site_flannel: flanneld and its plugin, under the names that kha takes by default.
+site_flannel() {
+    make_image flannel "$site_flannel_programs" "$site/flannel" "$site/flannel.tar" flannel:0.27.4
+    registry_push "$site/flannel.tar" flannel-io/flannel:v0.27.4 "$site/flannel.tar" flannel-io/flannel-cni-plugin:v1.8.0-flannel1
+    rm "$site/flannel.tar"
 }
 
 # site_helm: Helm, and a repository with the chart web, which runs nginx.

@@ -9,12 +9,13 @@ import java.util.stream.Stream;
 final class LabScript {
     private final String script = Path.of("lab", "lab").toAbsolutePath().toString();
 
-    void crash(String host) {
-        run("crash", host);
+    /** All at the same moment. They lose what they have not synced. */
+    void crash(String... hosts) {
+        run(Stream.concat(Stream.of("crash"), Stream.of(hosts)).toArray(String[]::new));
     }
 
-    void boot(String host) {
-        run("boot", host);
+    void boot(String... hosts) {
+        run(Stream.concat(Stream.of("boot"), Stream.of(hosts)).toArray(String[]::new));
     }
 
     /** A new disk at the same address. */

@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URL;
 import java.nio.file.Path;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -278,23 +280,14 @@ class RolloutTest extends OnTheLab {
         return said;
     }
 
-    /** The stand-in for CoreDNS is the lab's only image that answers HTTP as it is. */
     @Test
     @Order(5)
     void theRecipeEndsWithASmokeApplication() {
-        var image = kubectl(
-                        "-n",
-                        "kube-system",
-                        "get",
-                        "deployment",
-                        "coredns",
-                        "-o",
-                        "jsonpath={.spec.template.spec.containers[0].image}")
-                .orFail("kubectl get deployment");
         var recipe = Recipe.standard(new KubernetesApi())
-                .after("dns/spread", KubernetesApi.smoke(image, 8080, 30080), c -> List.of(Fleet.API));
+                .after("dns/spread", KubernetesApi.smoke("kha.lab/http:1", 8080, 30080), c -> List.of(Fleet.API));
         try (var proving = Kha.over(lab.ssh(), o -> o.recipe(recipe))) {
-            var networked = networked();
+            var http = Stream.of(Path.of(lab.get("LAB_IMAGES"), "http.tar"));
+            var networked = networked().with(c -> c.images(i -> i.archives(Stream.concat(i.archives().stream(), http).toArray(Path[]::new))));
             proving.apply(proving.plan(networked), Progress.console()).orThrow();
             assertTrue(proving.plan(networked).isEmpty());
         }
