@@ -47,7 +47,8 @@ final class ConfirmedWrites {
                 while (!ended.get()) {
                     var name = "write-" + next++;
                     new CoreV1Api(client.api())
-                            .createNamespacedConfigMap("default", new V1ConfigMap().metadata(new V1ObjectMeta().name(name)))
+                            .createNamespacedConfigMap(
+                                    "default", new V1ConfigMap().metadata(new V1ObjectMeta().name(name)))
                             .execute();
                     confirmed.add(name);
                     OnTheLab.pause(Duration.ofMillis(500));

@@ -1,6 +1,5 @@
 package io.kha.examples;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,8 +27,12 @@ class InitOnHostsTest {
         var user = new Newcomer(home, lab.get("LAB_VERSION"), later);
         user.types("kha init");
         var definition = Files.readString(home.resolve("cluster.yaml"))
-                        .replaceFirst("(?m)^masters: .*", "masters: [" + lab.get("LAB_MASTERS").replace(" ", ", ") + "]")
-                        .replaceFirst("(?m)^workers: .*", "workers: [" + lab.get("LAB_WORKERS").replace(" ", ", ") + "]")
+                        .replaceFirst(
+                                "(?m)^masters: .*",
+                                "masters: [" + lab.get("LAB_MASTERS").replace(" ", ", ") + "]")
+                        .replaceFirst(
+                                "(?m)^workers: .*",
+                                "workers: [" + lab.get("LAB_WORKERS").replace(" ", ", ") + "]")
                 + user.labsLines();
         for (var version : new String[] {lab.get("LAB_VERSION"), later}) {
             user.write("cluster.yaml", definition.replaceFirst("(?m)^kubernetes: .*", "kubernetes: " + version));

@@ -63,7 +63,9 @@ class LostWritesTest extends OnTheLab {
     private void live(Backup backup) throws ApiException {
         writes = new ConfirmedWrites(lab.ssh());
         var whole = defined(lab);
-        var first = whole.with(c -> c.masters(whole.masters().subList(0, 1)).workers(List.<Host>of()).mastersRunPods(true));
+        var first = whole.with(c -> c.masters(whole.masters().subList(0, 1))
+                .workers(List.<Host>of())
+                .mastersRunPods(true));
         var newer = defined(next);
         cut("the bring-up", first, () -> kha.plan(first), true);
         cut("the join", whole, () -> kha.plan(whole), true);
@@ -82,7 +84,8 @@ class LostWritesTest extends OnTheLab {
         var registry = "http://" + lab.get("LAB_APT").split("[/:]+", -1)[1] + ":5000";
         return !lab.layout().equals("stacked")
                 ? defined
-                : defined.with(c -> c.programs(Programs.apt(a -> a.uri(release.get("LAB_APT")).key(Path.of(release.get("LAB_APT_KEY")))))
+                : defined.with(c -> c.programs(Programs.apt(
+                                a -> a.uri(release.get("LAB_APT")).key(Path.of(release.get("LAB_APT_KEY")))))
                         .images(i -> i.archives(new Path[0]).mirror("registry.k8s.io", registry)));
     }
 
@@ -90,7 +93,8 @@ class LostWritesTest extends OnTheLab {
         Runnable work = () -> {
             // A run can also outlast the cut, or end before it.
             var ended = interrupted(operation, wanted, planning.get());
-            kha.apply(ended ? kha.plan(wanted) : planning.get(), Progress.console()).orThrow();
+            kha.apply(ended ? kha.plan(wanted) : planning.get(), Progress.console())
+                    .orThrow();
         };
         var begun = System.nanoTime();
         if (writing) {
@@ -100,20 +104,28 @@ class LostWritesTest extends OnTheLab {
         }
         eventually("healthy", Duration.ofMinutes(5), () -> {
             var report = kha.verify(wanted);
-            var findings = report.findings().stream().filter(finding -> !finding.check().equals("pki/rotation")).toList();
+            var findings = report.findings().stream()
+                    .filter(finding -> !finding.check().equals("pki/rotation"))
+                    .toList();
             return findings.isEmpty() ? "" : findings.toString();
         });
         var again = kha.plan(wanted);
         // Pods that start anew may come onto one node.
-        assertTrue(again.errors().isEmpty() && again.steps().stream().allMatch(step -> step.id().startsWith("dns/")), again::diff);
-        System.out.printf("== cut %d is healed after %.0f s, with all %d writes%n", cuts, (System.nanoTime() - begun) / 1e9, writes.areAllIn(wanted));
+        assertTrue(
+                again.errors().isEmpty()
+                        && again.steps().stream().allMatch(step -> step.id().startsWith("dns/")),
+                again::diff);
+        System.out.printf(
+                "== cut %d is healed after %.0f s, with all %d writes%n",
+                cuts, (System.nanoTime() - begun) / 1e9, writes.areAllIn(wanted));
     }
 
     /** Applies the plan, and cuts the power a while after one of its operations has begun. Returns whether the run succeeded all the same. */
     private boolean interrupted(String operation, Cluster wanted, Plan plan) {
         var any = random.nextInt(5) == 0;
         var candidates = plan.steps().stream()
-                .filter(step -> wanted.hosts().stream().anyMatch(host -> host.name().equals(step.host())))
+                .filter(step ->
+                        wanted.hosts().stream().anyMatch(host -> host.name().equals(step.host())))
                 .flatMap(step -> step.ops().stream()
                         .filter(op -> any || OF_OTHER_PROGRAMS.contains(op.kind()))
                         .map(op -> new Event.Began(step.host(), step.id(), op.what())))
@@ -121,7 +133,9 @@ class LostWritesTest extends OnTheLab {
         assertTrue(!candidates.isEmpty(), plan::diff);
         var moment = candidates.get(random.nextInt(candidates.size()));
         var delay = Duration.ofMillis((long) (250 * Math.pow(2, 6 * random.nextDouble()))); // up to 16 s, mostly short
-        var hosts = random.nextBoolean() ? new String[] {moment.host()} : wanted.hosts().stream().map(Host::name).toArray(String[]::new);
+        var hosts = random.nextBoolean()
+                ? new String[] {moment.host()}
+                : wanted.hosts().stream().map(Host::name).toArray(String[]::new);
 
         var reached = new CompletableFuture<Void>();
         var last = new AtomicReference<Event>();
@@ -138,7 +152,9 @@ class LostWritesTest extends OnTheLab {
             run.join().orThrow(); // no cut has happened yet
         }
         pause(delay);
-        System.out.printf("== cut %d in %s, on %s, %d ms after %s%n    at: %s%n", ++cuts, operation, List.of(hosts), delay.toMillis(), moment, last.get());
+        System.out.printf(
+                "== cut %d in %s, on %s, %d ms after %s%n    at: %s%n",
+                ++cuts, operation, List.of(hosts), delay.toMillis(), moment, last.get());
         script.crash(hosts);
         script.boot(hosts);
         var outcome = run.join();

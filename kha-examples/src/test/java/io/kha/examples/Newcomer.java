@@ -86,7 +86,8 @@ final class Newcomer {
 
     /** The hosts cannot reach the real registries. */
     String labsRegistry() {
-        return "images: {mirror: {registry.k8s.io: \"%1$s\", docker.io: \"%1$s\", ghcr.io: \"%1$s\"}}\n".formatted(site("LAB_REGISTRY"));
+        return "images: {mirror: {registry.k8s.io: \"%1$s\", docker.io: \"%1$s\", ghcr.io: \"%1$s\"}}\n"
+                .formatted(site("LAB_REGISTRY"));
     }
 
     /** The site has other builds than the projects' own. Files whose digests kha has not pinned are checked by the site's checksum files. */

@@ -19,8 +19,6 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URL;
 import java.nio.file.Path;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -29,6 +27,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -287,7 +286,9 @@ class RolloutTest extends OnTheLab {
                 .after("dns/spread", KubernetesApi.smoke("kha.lab/http:1", 8080, 30080), c -> List.of(Fleet.API));
         try (var proving = Kha.over(lab.ssh(), o -> o.recipe(recipe))) {
             var http = Stream.of(Path.of(lab.get("LAB_IMAGES"), "http.tar"));
-            var networked = networked().with(c -> c.images(i -> i.archives(Stream.concat(i.archives().stream(), http).toArray(Path[]::new))));
+            var networked = networked()
+                    .with(c -> c.images(i -> i.archives(
+                            Stream.concat(i.archives().stream(), http).toArray(Path[]::new))));
             proving.apply(proving.plan(networked), Progress.console()).orThrow();
             assertTrue(proving.plan(networked).isEmpty());
         }
