@@ -112,14 +112,14 @@ public final class ImagesPulled extends NamedStep implements MaintenanceStep {
         return name.startsWith("kube-") && !name.contains("/");
     }
 
-    private static boolean is(String image, String name, Cluster cluster) {
-        if (name.contains("/")) {
-            return ImageNames.full(image).equals(ImageNames.full(name));
+    private static boolean is(String reference, String needed, Cluster cluster) {
+        if (needed.contains("/")) {
+            return ImageNames.full(reference).equals(ImageNames.full(needed));
         }
-        return NeededImages.is(image, name)
+        return NeededImages.is(reference, needed)
                 && cluster.images()
                         .repository()
-                        .map(own -> ImageNames.full(image).startsWith(ImageNames.full(own + "/")))
+                        .map(own -> ImageNames.full(reference).startsWith(ImageNames.full(own + "/")))
                         .orElse(true);
     }
 

@@ -36,8 +36,7 @@ final class ProbeScript {
                 var listener = new Listener(host, new StringBuilder());
                 host.addresses().forEach(address -> listeners.put(words.get(1) + address, listener));
             }
-            case "send" ->
-                words.subList(3, words.size()).forEach(link -> send(host, words.get(1), link.split(" ", -1), out));
+            case "send" -> words.subList(3, words.size()).forEach(link -> send(words.get(1), link.split(" ", -1), out));
             case "collect" -> {
                 var listener = listeners.get(words.get(1) + host.address());
                 if (listener == null) {
@@ -51,7 +50,7 @@ final class ProbeScript {
         return Program.ok(out + Probe.END + "\n");
     }
 
-    private void send(SimulatedHost host, String run, String[] link, StringBuilder out) {
+    private void send(String run, String[] link, StringBuilder out) {
         var listener = listeners.get(run + link[1]);
         for (int i = 2; i < link.length && listener != null && listener.host().reachable(); i++) {
             int slash = link[i].lastIndexOf('/');
