@@ -34,7 +34,7 @@ class RemediesTest {
             system: {update: yes}                         => write update: true
             system: {firewallOff: disabled}               => remove the key to get the default, or write true or false
             system: {firewallOff: }                       => write true or false, or remove the key
-            system: {firewallOn: true}                    => remove the key; the known keys are repositories, files, update, selinuxPermissive, firewallOff, proxy
+            system: {firewallOn: true}                    => remove the key; the known keys are packages, debianPackages, rhelPackages, services, modules, sysctl, ports, containerd, repositories, files, update, selinuxPermissive, firewallOff, proxy
             system: {proxy: false}                        => remove the key if you do not want this setting
             system: {proxy: proxy.corp:8080}              => write http://proxy.corp:8080
             system: {proxy: "http://proxy.corp"}          => write http://proxy.corp:PORT with the proxy's port

@@ -111,7 +111,7 @@ final class Newcomer {
 
     /** The hosts share the kernel of one small machine, as the lab's README says. */
     static final String LABS_KERNEL = "kubeadm: {ignorePreflight: [SystemVerification, Swap, Mem, NumCPU], "
-            + "kubelet: {cgroupDriver: cgroupfs, failSwapOn: false}, kubeProxy: {conntrack: {maxPerCore: 0, min: 0}}}\n";
+            + "kubelet: {failSwapOn: false}, kubeProxy: {conntrack: {maxPerCore: 0, min: 0}}}\n";
 
     void write(String name, String text) throws IOException {
         System.out.println("--- " + name + "\n" + text);
