@@ -50,6 +50,6 @@ class InitOnHostsTest {
         assertFalse(kept.contains("configmap/later"), kept);
         user.hasCluster(later);
         user.types("kha verify --deep");
-        user.usedSiteAndRegistry();
+        user.usedRegistry();
     }
 }

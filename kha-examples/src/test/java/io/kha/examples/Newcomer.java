@@ -181,8 +181,8 @@ final class Newcomer {
         }
     }
 
-    /** Every host has pulled from the registry, and kha has asked the site for checksum files. */
-    void usedSiteAndRegistry() throws IOException {
+    /** Every host has pulled from the registry. */
+    void usedRegistry() throws IOException {
         var pulls = Files.readAllLines(Path.of(lab.get("LAB_STATE"), "registry.log"));
         for (var host : lab.cluster().hosts()) {
             assertTrue(
@@ -191,6 +191,11 @@ final class Newcomer {
                                     line.startsWith(host.address() + " ") && line.contains("/v2/kube-proxy/blobs/")),
                     host + " has not pulled kube-proxy");
         }
+    }
+
+    /** The same, and kha has asked the site for checksum files, also for that of an external etcd. */
+    void usedSiteAndRegistry() throws IOException {
+        usedRegistry();
         var asked = Files.readString(Path.of(lab.get("LAB_STATE"), "site.log"));
         for (var file : List.of("/kubelet", "/SHA256SUMS", ".tar.gz.sha256sum", "/runc.sha256sum")) {
             assertTrue(asked.contains(file), () -> file + " is not in " + asked);

@@ -4,7 +4,7 @@ import io.kha.Host;
 import io.kha.NodeProxy;
 import io.kha.Pool;
 import io.kha.internal.model.Draft;
-import io.kha.internal.model.NeededTraffic;
+import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ final class PortCheck implements Check {
         var members = draft.etcdMembers();
         var pools = draft.poolsByHost();
         for (Host host : draft.hosts()) {
-            int kubelet = NeededTraffic.kubeletPort(draft.kubeadm(), pools.getOrDefault(host, Pool.named("")));
+            int kubelet = ServedPorts.kubeletPort(draft.kubeadm(), pools.getOrDefault(host, Pool.named("")));
             listeners(host, kubelet, workers, members, draft).forEach((port, listeners) -> {
                 if (listeners.size() > 1) {
                     var clash = new Clash(

@@ -4,8 +4,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
-import io.kha.Kubeadm;
-import io.kha.Pool;
+import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +15,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The ports and protocols that a definition needs between its hosts. */
 public final class NeededTraffic {
@@ -93,28 +91,12 @@ public final class NeededTraffic {
                 .map(port -> new Need(port.protocol().equals("tcp") ? TCP : UDP, port.first(), "a workload", false)));
     }
 
-    /** The port at which a node's kubelet serves. */
-    public static int kubeletPort(Cluster cluster, Host node) {
-        var settings = cluster.node(node);
-        return kubeletPort(
-                settings.kubeletArgs().get("port"), settings.kubelet().get("port"));
-    }
-
-    /** The same for the nodes of a pool, in a definition that is not validated yet. */
-    public static int kubeletPort(Kubeadm kubeadm, Pool pool) {
-        var flag = kubeadm.extraArgs(Kubeadm.Component.KUBELET).get("port");
-        return kubeletPort(
-                pool.kubeletArgs().getOrDefault("port", flag),
-                pool.kubelet().getOrDefault("port", kubeadm.kubelet().get("port")));
-    }
-
-    private static int kubeletPort(@Nullable String flag, @Nullable Object field) {
-        var port = flag != null ? flag : String.valueOf(field);
-        return port.matches("[1-9]\\d{0,4}") ? Integer.parseInt(port) : 10250;
-    }
-
     private void addKubelets(String user, List<IpFamily> families) {
-        addEach(nodes, nodes, families, node -> Stream.of(new Need(TCP, kubeletPort(cluster, node), user, true)));
+        addEach(
+                nodes,
+                nodes,
+                families,
+                node -> Stream.of(new Need(TCP, ServedPorts.kubeletPort(cluster, node), user, true)));
     }
 
     /** For ports that differ from host to host. */

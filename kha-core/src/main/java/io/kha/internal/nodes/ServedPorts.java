@@ -2,13 +2,15 @@ package io.kha.internal.nodes;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Kubeadm;
 import io.kha.NodeProxy;
-import io.kha.internal.model.NeededTraffic;
+import io.kha.Pool;
 import io.kha.internal.util.Ip;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The TCP ports that a pod must leave to the cluster's programs. With a hostPort it gets their connections, though they run on. */
 public final class ServedPorts {
@@ -19,10 +21,30 @@ public final class ServedPorts {
 
     private ServedPorts() {}
 
+    /** The port at which a node's kubelet serves. */
+    public static int kubeletPort(Cluster cluster, Host node) {
+        var settings = cluster.node(node);
+        return kubeletPort(
+                settings.kubeletArgs().get("port"), settings.kubelet().get("port"));
+    }
+
+    /** The same for the nodes of a pool, in a definition that is not validated yet. */
+    public static int kubeletPort(Kubeadm kubeadm, Pool pool) {
+        var flag = kubeadm.extraArgs(Kubeadm.Component.KUBELET).get("port");
+        return kubeletPort(
+                pool.kubeletArgs().getOrDefault("port", flag),
+                pool.kubelet().getOrDefault("port", kubeadm.kubelet().get("port")));
+    }
+
+    private static int kubeletPort(@Nullable String flag, @Nullable Object field) {
+        var port = flag != null ? flag : String.valueOf(field);
+        return port.matches("[1-9]\\d{0,4}") ? Integer.parseInt(port) : 10250;
+    }
+
     /** What to do where the API does not reach a kubelet. */
     public static String toReachKubelet(Host node, Cluster cluster) {
-        return "let the masters connect to the kubelet's port on this host (TCP "
-                + NeededTraffic.kubeletPort(cluster, node) + "); if they can, read `journalctl -u kubelet` there";
+        return "let the masters connect to the kubelet's port on this host (TCP " + kubeletPort(cluster, node)
+                + "); if they can, read `journalctl -u kubelet` there";
     }
 
     /**
@@ -38,7 +60,7 @@ public final class ServedPorts {
         boolean master = cluster.masters().contains(node);
         var ports = new HashMap<Integer, String>();
         if (own) {
-            ports.put(NeededTraffic.kubeletPort(cluster, node), "the kubelet");
+            ports.put(kubeletPort(cluster, node), "the kubelet");
         }
         if (own && master) {
             ports.put(cluster.kubeadm().bindPort(), "the apiserver");

@@ -28,6 +28,8 @@ public enum Trait {
     INSTALLS_PROGRAMS,
     /** Gives the kubelet settings through kubeadm's files. */
     SETS_KUBELET,
+    /** Gives a running control plane other flags. */
+    SETS_CONTROL_PLANE,
     /** Would write files with one authority only, so it has to wait for the end of a rotation. */
     NEEDS_ONE_AUTHORITY,
     /** Plans by what etcd holds now, so a restore leaves it to the next plan. */

@@ -43,8 +43,8 @@ class ChaptersTest {
             "backup",
             "removal",
             "rotation",
-            "restore",
             "addons",
+            "restore",
             "diagnosis",
             "");
 

@@ -117,10 +117,7 @@ public final class NetworkFits extends NamedStep implements Reviewer {
     /** Only when apiservers start or change: masters may well reach an issuer directly. */
     private static List<Problem> issuers(Draft plan, boolean founding) {
         var cluster = plan.fleet().cluster();
-        if (cluster.kubeadm().hasApiserverProxy()
-                || !(founding
-                        || StepId.SETTINGS_CONTROL_PLANE.isAmong(plan.steps())
-                        || StepId.BINARIES_CONTROL_PLANE_SET.isAmong(plan.steps()))) {
+        if (cluster.kubeadm().hasApiserverProxy() || !(founding || Trait.SETS_CONTROL_PLANE.isAmong(plan.steps()))) {
             return List.of();
         }
         return TokenIssuer.of(cluster).stream()

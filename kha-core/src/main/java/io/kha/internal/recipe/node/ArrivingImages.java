@@ -50,7 +50,7 @@ final class ArrivingImages {
     }
 
     static HostScript script(String name, String... arguments) {
-        return HostScript.of(name, arguments).using(ScriptText.of("images"));
+        return HostScript.of(name, arguments).using(ScriptText.of("images-common"));
     }
 
     /** Removes the noted images, and notes these. */

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.KubeletServing;
-import io.kha.internal.model.NeededTraffic;
+import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.ServingCertificate;
@@ -134,7 +134,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
 
     private static String server(Host node, Fleet fleet) {
         var settings = fleet.cluster().node(node);
-        int port = NeededTraffic.kubeletPort(fleet.cluster(), node);
+        int port = ServedPorts.kubeletPort(fleet.cluster(), node);
         var address =
                 settings.kubeletArgs().getOrDefault("node-ip", node.address()).split(",", -1)[0];
         return "https://" + (address.contains(":") ? "[" + address + "]" : address) + ":" + port;

@@ -1,6 +1,6 @@
 # plan: pull $1, unless the host has it
 # $1 is a full name, or the end of one that kubeadm lists. With $2 as "try", a failure is left to kubeadm, which knows the cluster's own names.
-# shellcheck disable=SC2154 # images.sh sets $arriving
+# shellcheck disable=SC2154 # images-common.sh sets $arriving
 image=$1 need=$2 client=$3 version=$4 repository=$5
 runtime=containerd socket=/run/containerd/containerd.sock
 [ "$client" != docker ] || runtime=docker
