@@ -39,7 +39,7 @@ public final class Notes {
     /** The images that are not known to be on the disk yet. A reset keeps images, and so this note. */
     public static final String IMAGES_ARRIVING = "/var/lib/kha/images-arriving";
 
-    /** The images that the host has from the archives. */
+    /** The images that the host has from the archives. Their pins outlast a reset, and only this note says which are kha's. */
     public static final String PINNED_IMAGES = "/var/lib/kha/pinned-images";
 
     /** The versions and digests of containerd's programs and of runc, where kha has sent them. */

@@ -24,19 +24,25 @@ class NotesTest {
     }
 
     @Test
-    void theScriptOfTheResetDeletesAllNotesButSix() throws IllegalAccessException {
+    void theScriptOfTheResetDeletesAllNotesButThoseThatOutlastIt() throws IllegalAccessException {
         var left = notes();
         for (var pattern : Notes.OF_THE_CLUSTER) {
             left.removeIf(note -> note.matches(pattern.replace("*", "[^/]*") + "(/.*)?"));
         }
         assertEquals(
                 Set.of(
+                        // Later operations of the reset remove these three.
                         Notes.CLUSTER,
                         Notes.IDENTITY,
                         Notes.RESET_BEGUN,
+                        // The runtime keeps its programs and configuration, and need not restart in a reset.
                         Notes.CONTAINERD,
                         Notes.CONTAINERD_UNREAD,
-                        Notes.DOCKER_IPC),
+                        Notes.CONTAINERD_RESTART,
+                        Notes.DOCKER_IPC,
+                        // Images stay: the next build must know which may be broken, and which pins are kha's to release.
+                        Notes.IMAGES_ARRIVING,
+                        Notes.PINNED_IMAGES),
                 left,
                 "add a new note to Notes.OF_THE_CLUSTER, unless it must outlast a reset");
     }
