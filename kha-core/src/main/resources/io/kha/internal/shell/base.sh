@@ -21,12 +21,13 @@ fail() {
 # Makes W, a private folder for this execution, in memory where there is such a place.
 work() {
     W= all=
+    trap 'rm -rf -- "$W" $all' EXIT # all: files that are not in place yet, plain words
+    # A signal may come as the trap above begins, and an exit there skips the rest of it.
+    trap 'rm -rf -- "$W" $all; exit 143' HUP INT TERM PIPE
     for b in /run /dev/shm /tmp /var/tmp; do
         W=$(mktemp -d "$b/kha.XXXXXXXXXX" 2>/dev/null) && break
     done
     [ -n "$W" ] || fail 'no folder to work in: none of /run, /dev/shm, /tmp and /var/tmp can be written'
-    trap 'rm -rf -- "$W" $all' EXIT # all: files that are not in place yet, plain words
-    trap 'exit 143' HUP INT TERM PIPE
     printf '\n%s y\n' "$M" >"$W/y"
     printf '\n%s n\n' "$M" >"$W/n"
 }

@@ -10,7 +10,8 @@ main() {
     fi
     d=
     trap '[ -z "$d" ] || rm -rf -- "$d"' EXIT
-    trap 'exit 143' HUP INT TERM PIPE
+    # A signal may come as the trap above begins, and an exit there skips the rest of it.
+    trap '[ -z "$d" ] || rm -rf -- "$d"; exit 143' HUP INT TERM PIPE
     for b in "$XDG_RUNTIME_DIR" "$HOME" /run/user/"$(id -u)" /tmp /var/tmp /dev/shm; do
         [ -n "$b" ] && d=$(mktemp -d "$b/.kha.XXXXXXXXXX" 2>/dev/null) || continue
         # Tried once with an empty password, for no program runs from some folders.

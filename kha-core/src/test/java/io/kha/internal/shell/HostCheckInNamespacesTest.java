@@ -94,7 +94,7 @@ class HostCheckInNamespacesTest {
                 for h in m1 m2; do
                     on $h perl -MIO::Socket::INET -e '
                         my @held = map { IO::Socket::INET->new(@$_) or die $! } [LocalPort => 2379, Listen => 9], [LocalPort => 8472, Proto => "udp"];
-                        exit if fork; close STDOUT; close STDERR; sleep 60'
+                        exit if fork; close STDOUT; close STDERR; sleep 600'
                 done
                 """);
         assertEquals(List.of(), check(cluster()));
@@ -174,7 +174,7 @@ class HostCheckInNamespacesTest {
         for (var host : cluster.masters()) {
             var its = links.stream().filter(link -> link.to().equals(host)).toList();
             var listen = Words.quote(
-                    new Probe(1).listen(its, Duration.ofSeconds(3), false).argv());
+                    new Probe(1).listen(its, Duration.ofSeconds(10), false).argv());
             sh(Words.quote(login(host)) + " " + Words.quote(List.of(listen)));
             assertFalse(sh("ip netns pids $p-" + host.name()).isEmpty());
         }
@@ -232,10 +232,11 @@ class HostCheckInNamespacesTest {
                 folder.resolve(host.name()).toString());
     }
 
+    /** Scripts clean up just after their answer. The wait is shorter than the life of a check's listener, so a forgotten one shows. */
     private void nothingIsLeft() throws Exception {
         assertEquals("", sh("""
                 left() { for h in m1 m2 w1 w2; do ip netns pids $p-$h; done; find disk */run -mindepth 1; }
-                for _ in $(seq 50); do [ -n "$(left)" ] || break; sleep 0.1; done
+                while [ -n "$(left)" ] && [ $SECONDS -lt 20 ]; do sleep 0.1; done
                 left
                 """));
     }
