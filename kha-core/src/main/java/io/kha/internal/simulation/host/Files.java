@@ -314,7 +314,7 @@ public final class Files {
         changes.mark();
         buffered = false;
         if (!flushed) {
-            var unflushed = Map.copyOf(before);
+            var unflushed = new TreeMap<>(before).descendingMap(); // what is in a folder comes before the folder
             unflushed.forEach((path, node) -> put(path, torn(path, node.orElse(null), unflushed.size())));
         }
         before.clear();
@@ -325,6 +325,9 @@ public final class Files {
     /** What is left of a file that was not flushed. Those of kubeadm and the kubelet may have their names without their data. */
     private @Nullable Node torn(String path, @Nullable Node old, int chance) {
         var now = node(path);
+        if (now != null && old == null && !below(path).isEmpty()) {
+            return now; // no file outlasts its folder
+        }
         if (now == null || now.kind() != Kind.FILE || !path.matches("/(etc/kubernetes|var/lib/kubelet)/.*")) {
             return old;
         }
