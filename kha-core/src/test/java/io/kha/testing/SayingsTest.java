@@ -17,6 +17,7 @@ import io.kha.transport.Transport;
 import io.kha.transport.Watch;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,8 +63,14 @@ class SayingsTest {
                     .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
             var lab = new Lab(cluster);
             try (var kha = lab.kha(new Listening(lab.fleet, sayings))) {
-                lab.fleet.failAt(point -> point.phase().equals("join/control-plane-join"), Fault.exit(1, ""));
-                assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));
+                for (var host : List.of("ip-10-0-0-2", "ip-10-0-0-11")) { // a master and a worker
+                    lab.fleet.failAt(
+                            point -> point.host().equals(host) && point.phase().equals("join/control-plane-join"),
+                            Fault.exit(1, ""));
+                }
+                while (lab.fleet.failuresPending()) {
+                    assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));
+                }
                 kha.apply(kha.plan(cluster)).orThrow();
                 assertTrue(kha.verify(cluster).findings().isEmpty());
             }
