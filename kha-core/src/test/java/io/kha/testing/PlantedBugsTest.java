@@ -46,9 +46,9 @@ class PlantedBugsTest {
     /** The seed that finds a bug, if it is not 0. */
     private static final Map<Bug, Long> FIRST = Map.of(
             Bug.BLIND_RETRY_OF_INIT,
-            1296L,
+            4177L,
             Bug.NO_SECOND_CHECK,
-            525L,
+            29L,
             Bug.NO_FENCING,
             10L,
             Bug.FILES_IN_PLACE,
@@ -69,7 +69,8 @@ class PlantedBugsTest {
                 options.recipe(((Trusting) transport).recipe());
             }
         },
-        BLIND_RETRY_OF_INIT(Trial.Kind.BRING_UP, "init") {
+        /** kubeadm itself refuses to repeat a first init. Only one that ignores the leftovers of another can succeed twice. */
+        BLIND_RETRY_OF_INIT(Trial.Kind.INIT_FAILED, "init") {
             @Override
             public Transport transport(SimulatedFleet fleet) {
                 return new Retrying(fleet);
@@ -335,11 +336,8 @@ class PlantedBugsTest {
     @Test
     void theWaysOfPlantingAreHarmlessByThemselves() {
         for (var bug : Bug.values()) {
-            if (bug.kind == Trial.Kind.BRING_UP) {
-                assertEquals(
-                        "",
-                        new Trial(1, Trial.Kind.BRING_UP, bug).calm(Trial.undisturbed(Trial.Kind.BRING_UP)),
-                        bug.name());
+            if (bug.kind == Trial.Kind.BRING_UP || bug.kind == Trial.Kind.INIT_FAILED) {
+                assertEquals("", new Trial(1, bug.kind, bug).calm(Trial.undisturbed(Trial.Kind.BRING_UP)), bug.name());
             }
         }
     }

@@ -48,7 +48,9 @@ final class Trial {
         DUAL_STACK,
         POOLS,
         PROXIES_BROUGHT_UP,
-        REPLACED_UNDER_PROXIES;
+        REPLACED_UNDER_PROXIES,
+        /** A bring-up whose first {@code kubeadm init} has failed. No seed has this kind by itself. */
+        INIT_FAILED;
 
         static Kind of(long seed) {
             if (seed < 0) {
@@ -159,6 +161,13 @@ final class Trial {
         }
         if (kind == Kind.BRING_UP || kind == Kind.PROXIES_BROUGHT_UP) {
             return new Lab(kind.cluster(), bareHosts());
+        }
+        if (kind == Kind.INIT_FAILED) {
+            var lab = prepared(Kind.BRING_UP);
+            lab.fleet.failAt(point -> point.phase().equals("init/kubeconfig"), Failure.exit(1, "failed"));
+            lab.apply();
+            lab.fleet.forget();
+            return lab;
         }
         if (kind == Kind.DUAL_STACK) {
             return new Lab(kind.cluster());
