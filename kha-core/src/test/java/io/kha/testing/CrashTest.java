@@ -341,6 +341,38 @@ class CrashTest {
         all(trials);
     }
 
+    /** Which files are lost, torn or whole depends on how many were not flushed, so up to three more are written. */
+    @Test
+    void whateverAPowerCutLeavesOfKubeadmsFilesTheStateIsTheSame() {
+        var phases = new ArrayList<Point>();
+        var first = new Lab();
+        first.fleet.failAlways(p -> p.kind() == Point.Kind.PHASE && !phases.add(p), Failure.exit(1, "never"));
+        first.apply().orThrow();
+        var wanted = State.of(first.fleet);
+        phases.removeIf(phase -> phase.host().equals("ip-10-0-0-3")); // it joins as the second master does
+        var trials = new ArrayList<Try>();
+        for (var phase : phases) {
+            IntStream.range(0, 4)
+                    .forEach(more -> trials.add(() -> {
+                        var lab = new Lab();
+                        var host = lab.fleet.host(phase.host());
+                        lab.fleet.failAt(
+                                p -> {
+                                    if (p.equals(phase)) {
+                                        IntStream.range(0, more).forEach(i -> host.write("/tmp/" + i, ""));
+                                    }
+                                    return p.equals(phase);
+                                },
+                                Failure.of(Failure.Kind.CRASH_BEFORE));
+                        assertInstanceOf(Outcome.Failed.class, lab.apply(), phase::toString);
+                        lab.fleet.boot(host);
+                        converges(lab);
+                        assertEquals(List.of(), State.difference(wanted, State.of(lab.fleet)), phase + " " + more);
+                    }));
+        }
+        all(trials);
+    }
+
     @Test
     void aHostThatBreaksTooOftenFailsTheRunAndTheNextOneGoesOn() {
         var lab = new Lab();
