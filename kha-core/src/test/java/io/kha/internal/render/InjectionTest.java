@@ -76,7 +76,8 @@ class InjectionTest {
                     + " Kubeadm.file, Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
                     + " Kubeadm.kubelet value, Kubeadm.patches key, Kubeadm.patches value, Kubeadm.schedulerConfig, Nginx.image,"
                     + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.issuer, Oidc.usernameClaim, Oidc.usernamePrefix,"
-                    + " OperatingSystem.file, OperatingSystem.repository, Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
+                    + " OperatingSystem.debianPackages, OperatingSystem.file, OperatingSystem.modules, OperatingSystem.packages, OperatingSystem.ports, OperatingSystem.repository, OperatingSystem.rhelPackages, OperatingSystem.services, OperatingSystem.sysctl key, OperatingSystem.sysctl value,"
+                    + " Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
                     + " Pool.hosts, Pool.hosts address, Pool.hosts name, Pool.kubelet key, Pool.kubelet value, Pool.kubeletArgs key, Pool.kubeletArgs value,"
                     + " Pool.labels key, Pool.labels value, Pool.maxUnavailable, Pool.named, Pool.taints, SnapshotTimer.folder, Vip.on]";
 
@@ -105,6 +106,12 @@ class InjectionTest {
             Map.entry(
                     "Pki.clusterCa",
                     "a certificate and its key, which are taken together and as they are: PkiCheckTest"),
+            Map.entry("OperatingSystem.ports", "numbers and a protocol, which are checked as such: SystemNamesTest"),
+            Map.entry(
+                    "OperatingSystem.rhelPackages", "these hosts are Debian's, and it is checked as debianPackages is"),
+            Map.entry("OperatingSystem.services", "the name of a unit that the host is asked for: SystemNamesTest"),
+            Map.entry(
+                    "OperatingSystem.sysctl value", "it needs the name of a kernel setting beside it: SystemNamesTest"),
             Map.entry("Addons.keep", "it is only compared with the names of add-ons"),
             Map.entry("Addons.purge", "it is only compared with the names of add-ons"),
             Map.entry("Pki.etcdCa", "the same"),
