@@ -392,7 +392,7 @@ class MainTest {
                 .filter(line -> line.matches("  \\w.*"))
                 .map(line -> line.strip().replaceFirst(" .*", ""))
                 .toList();
-        assertEquals(18, commands.size());
+        assertEquals(19, commands.size());
         var completion = kha(0, "completion");
         for (var command : commands) {
             kha(0, command + " --help").says("Example", "kha " + command);
