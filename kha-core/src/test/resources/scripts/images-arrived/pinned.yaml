@@ -1,4 +1,4 @@
-use: images-common
+use: images
 arguments: [containerd, r.io/new:1]
 files:
   /var/lib/kha/images-arriving: "r.io/new:1\n"

@@ -1,5 +1,5 @@
 # What came goes with its other names, its ended containers and the leases. What was there before stays.
-use: images-common
+use: images
 arguments: [containerd, r.io/new:1]
 files:
   /var/lib/kha/images-arriving: {mode: 600, text: "r.io/old:1 sha256:0\nr.io/new:1\n"}

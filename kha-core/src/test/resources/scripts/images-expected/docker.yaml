@@ -1,4 +1,4 @@
-use: images-common
+use: images
 arguments: [docker, docker.io/library/nginx:1]
 files:
   /var/lib/kha/images-arriving: {mode: 600, text: "nginx:1\n"}

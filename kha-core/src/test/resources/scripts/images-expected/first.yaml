@@ -1,4 +1,4 @@
-use: images-common
+use: images
 arguments: [containerd, r.io/old:1, nginx:1]
 calls: [ctr -n k8s.io images ls, sync *, sync *]
 after:

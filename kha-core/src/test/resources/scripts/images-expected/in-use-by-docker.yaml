@@ -1,4 +1,4 @@
-use: images-common
+use: images
 arguments: [docker, r.io/new:1]
 files:
   /var/lib/kha/images-arriving: {mode: 600, text: "r.io/used:1\nr.io/new:1\n"}

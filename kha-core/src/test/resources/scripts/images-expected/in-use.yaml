@@ -1,5 +1,5 @@
 # An image that runs stays, and so do the names of one that has an earlier tag.
-use: images-common
+use: images
 arguments: [containerd, r.io/new:1]
 files:
   /var/lib/kha/images-arriving: {mode: 600, text: "r.io/used:1\nr.io/same:1\nr.io/new:1\n"}

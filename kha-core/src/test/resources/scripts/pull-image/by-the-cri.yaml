@@ -1,4 +1,4 @@
-use: images-common
+use: images
 arguments: [coredns, need, cri, v1.36.2, r.io]
 answers:
   kubeadm config images list --kubernetes-version v1.36.2 --image-repository r.io: printf 'r.io/%s\n' coredns:v1 pause:3

@@ -1,5 +1,5 @@
 # containerd and Docker, with their images as lines of a name and a digest in /state/images.
-using: [images]
+using: [images-common]
 files:
   /state/images: "r.io/old:1 sha256:0\n"
   /var/lib/kha/: ''
