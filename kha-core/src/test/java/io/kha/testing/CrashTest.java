@@ -196,6 +196,16 @@ class CrashTest {
     }
 
     @Test
+    void aRuntimeThatIsInstalledButOffIsAskedForItsImagesOnceItRuns() {
+        var lab = Trial.prepared(Trial.Kind.MASTER_REPLACED);
+        lab.fleet.failAt(
+                p -> p.op() != null && p.op().describe().equals("systemd: enable containerd.service"),
+                Fault.exit(1, "stumbled"));
+        assertInstanceOf(Outcome.Failed.class, lab.apply());
+        converges(lab);
+    }
+
+    @Test
     void aHostWithTwoFamiliesLosesPowerWhileItGetsItsNetwork() {
         for (var operation : List.of("sysctl net.ipv6.conf.all.forwarding", "write /usr/local/sbin/kha-pod-routes")) {
             var lab = Trial.prepared(Trial.Kind.DUAL_STACK);

@@ -148,6 +148,12 @@ final class Overlay {
                         new UnitState(was.exists(), "disabled", was.active(), was.digest(), was.needsReload());
                 };
         map.put(read, next);
+        if (next.isActive() && !was.isActive()) {
+            // A runtime that was off could not list its images, and this may be its unit.
+            facts.asked(host).stream()
+                    .filter(asked -> asked instanceof Read.Images && facts.find(host, asked) == null)
+                    .forEach(asked -> map.putIfAbsent(asked, Op.Unsettled.UNSETTLED));
+        }
         if (u.name().equals(ContainerRuntime.docker().unit()) && next.isActive() && !was.isActive()) {
             // A Docker that is off tells nothing. kha starts it only where it has made no container.
             facts.asked(host).stream()
