@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -62,7 +63,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
         boolean getsFirst = moves || RuntimeReady.hasNoConfiguration(seen, cluster);
         var edited = getsFirst
                 ? Optional.of(new TomlText(ContainerdFile.first(true, seen, fleet)))
-                : ContainerdFile.wanted(now.text(), seen, fleet, ContainerdFile.takesFormat4(seen, cluster))
+                : ContainerdFile.wanted(now.text(), seen, fleet, hasFormat4(now, seen, fleet))
                         .filter(any -> ImageMirrors.notRegular(seen, PATH).isEmpty());
         var settings = ContainerdFile.settings(seen, cluster);
         if (edited.isEmpty()
@@ -97,6 +98,13 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
                             : Map.of()));
         }
         return Decision.of("settings are missing or differ", ops);
+    }
+
+    /** While a node's new programs wait for their drain, that step changes the format, as its plan has shown. */
+    private static boolean hasFormat4(TomlText now, Seen seen, Fleet fleet) {
+        return ContainerdFile.takesFormat4(seen, fleet.cluster())
+                && (ContainerdRegistries.format(now.text()) >= 4
+                        || ContainerdPlaced.reasonToDrain(seen, fleet).isEmpty());
     }
 
     private static Decision notEditable(Seen seen) {
