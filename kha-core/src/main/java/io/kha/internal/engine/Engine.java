@@ -83,7 +83,7 @@ public final class Engine implements AutoCloseable {
             var fresh = planner.result(connections.executions() - before);
             var fleet = view(given.cluster(), facts, Inventory.EMPTY);
             plan = given.with(fresh.steps(), fresh.problems(), fresh.executions());
-            var stale = job.otherCluster(given, fleet).or(() -> SavedPlanCheck.stale(given, fresh, planner::ops));
+            var stale = job.otherCluster(given, fleet).or(() -> SavedPlanCheck.stale(given, fresh, planner));
             if (stale.isPresent()) {
                 var failure = stale.get();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));

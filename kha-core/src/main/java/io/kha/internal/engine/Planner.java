@@ -8,6 +8,7 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.step.StepSeries;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ final class Planner {
 
     private final List<PlannedStep> steps = new ArrayList<>();
     private final Map<String, List<Op>> ops = new HashMap<>();
+    private final Map<String, Predicate<String>> stillAnswers = new HashMap<>();
     private final Set<Problem> problems = new LinkedHashSet<>();
     private final List<Problem> closed = new ArrayList<>();
     private final Map<Op, PlannedOp> writes = new HashMap<>();
@@ -256,6 +259,7 @@ final class Planner {
                 var planned = overlay.get(node.host(), read);
                 return planned != null ? planned : facts.find(node.host(), read);
             });
+            var changes = touched(node.host(), c.ops());
             steps.add(new PlannedStep(
                     node.step().id(),
                     node.step().title(),
@@ -264,8 +268,18 @@ final class Planner {
                     c.ops().stream().map(this::shown).toList(),
                     open,
                     diff,
-                    digests.digest(touched(node.host(), c.ops()))));
-            ops.put(node.step().id() + "@" + node.host().name(), c.ops());
+                    digests.digest(changes)));
+            var place = node.step().id() + "@" + node.host().name();
+            ops.put(place, c.ops());
+            var made = digests.own(changes);
+            stillAnswers.put(
+                    place,
+                    seen -> ReadDigests.stillAnswers(
+                            seen,
+                            node.host(),
+                            facts,
+                            made,
+                            Lists.concat(survey.reads(node), facts.asked(node.host()))));
             for (Op op : c.ops()) {
                 overlay.lay(node.host(), op);
             }
@@ -290,6 +304,13 @@ final class Planner {
         return graph.has(step.id())
                 ? Optional.of(ops.getOrDefault(step.id() + "@" + step.host(), List.of()))
                 : Optional.empty();
+    }
+
+    /** Whether the host of a planned step still gives the answers on which an earlier plan has based that step. */
+    boolean stillAnswers(PlannedStep step, String seen) {
+        return stillAnswers
+                .getOrDefault(step.id() + "@" + step.host(), any -> false)
+                .test(seen);
     }
 
     Plan result(int executions) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
@@ -17,13 +18,17 @@ import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Digests of everything that a decision was based on. There is one for the step's own host, one for the other hosts and one for the API:
@@ -32,6 +37,9 @@ import java.util.stream.IntStream;
 final class ReadDigests {
     private static final int PARTS = 3;
     private static final int LENGTH = 32;
+    private static final int MOST_OTHER_READS = 14;
+    private static final int TRIES =
+            4000; // for each number of them: all choices among 14 reads, and all pairs among 89
     private static final List<String> PASSING = List.of("status", "resourceVersion", "managedFields");
 
     private static final String UNKNOWN = "changed";
@@ -66,10 +74,50 @@ final class ReadDigests {
         answering.forEach((host, does) -> seen.get(part(host)).put(host.name(), String.valueOf(does)));
         for (var a : answers) {
             if (!a.host().equals(own) || !changes.contains(a.read())) {
-                seen.get(part(a.host())).put(a.host().name() + ' ' + a.read(), text(a.read(), a.value()));
+                seen.get(part(a.host())).put(key(a.host(), a.read()), text(a.read(), a.value()));
             }
         }
         return seen.stream().map(ReadDigests::digestOf).collect(Collectors.joining("-"));
+    }
+
+    /** The reads of the step's own host that count for the digests. */
+    List<Read<?>> own(Set<Read<?>> changes) {
+        return answers.stream()
+                .filter(a -> a.host().equals(own) && !changes.contains(a.read()))
+                .<Read<?>>map(Answer::read)
+                .toList();
+    }
+
+    /**
+     * Whether a host still gives the answers from which these digests were made. They do not say to which reads, and a decision makes others
+     * when other hosts have got further. So this tries the reads that it has made now, with more and more candidates added or left out.
+     */
+    static boolean stillAnswers(String digests, Host host, Facts facts, List<Read<?>> made, List<Read<?>> candidates) {
+        var all = new LinkedHashMap<>(Map.of(host.name(), "true"));
+        for (var read : Lists.concat(made, candidates)) {
+            Optional.ofNullable(facts.find(host, read)).ifPresent(a -> all.put(key(host, read), text(read, a)));
+        }
+        var keys = List.copyOf(all.keySet());
+        var now = made.stream().map(read -> key(host, read)).collect(Collectors.toSet());
+        return IntStream.rangeClosed(1, MOST_OTHER_READS)
+                .anyMatch(count -> choices(keys, count).limit(TRIES).anyMatch(other -> {
+                    var tried = new TreeMap<>(all);
+                    tried.keySet().removeIf(key -> now.contains(key) == other.contains(key));
+                    return digests.startsWith(digestOf(tried));
+                }));
+    }
+
+    /** The ways to choose so many keys; those among the first keys come first. */
+    private static Stream<List<String>> choices(List<String> keys, int count) {
+        return count == 0
+                ? Stream.of(List.of())
+                : IntStream.range(count - 1, keys.size()).boxed().flatMap(last -> choices(
+                                keys.subList(0, last), count - 1)
+                        .map(earlier -> Lists.with(earlier, keys.get(last))));
+    }
+
+    private static String key(Host host, Read<?> read) {
+        return host.name() + ' ' + read;
     }
 
     private static String digestOf(Map<String, String> part) {
@@ -104,15 +152,20 @@ final class ReadDigests {
         return digests.startsWith(UNKNOWN);
     }
 
-    /** Whether the digests are equal, except for the parts that are known to have changed. A half-done step may no longer ask other hosts. */
-    static boolean same(String before, String now) {
+    /**
+     * Whether the digests are equal, except for the parts that are known to have changed. A half-done step may no longer ask other hosts.
+     *
+     * @param stillAnswers whether the step's own host is as the earlier digests say, although it is asked other things now
+     */
+    static boolean same(String before, String now, Predicate<String> stillAnswers) {
         var old = before.split("-", -1);
         var fresh = now.split("-", -1);
         return old.length == fresh.length
                 && IntStream.range(0, old.length)
                         .allMatch(i -> old[i].equals(UNKNOWN)
                                 || old[i].equals(fresh[i])
-                                || (ownChanged(before) && fresh[i].equals(NOTHING)));
+                                || (ownChanged(before) && fresh[i].equals(NOTHING))
+                                || (i == 0 && before.endsWith(UNKNOWN) && stillAnswers.test(before)));
     }
 
     private static String text(Read<?> read, Object answer) {

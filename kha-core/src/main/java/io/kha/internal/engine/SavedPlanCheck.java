@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Failure;
 import io.kha.Plan;
+import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.document.StepLosses;
@@ -40,19 +41,16 @@ final class SavedPlanCheck {
             if (same == null
                     || StepLosses.executed(same).size()
                             < StepLosses.executed(step).size()
+                    || !commands(same).containsAll(commands(step)) // only a part of one is left
                     || ReadDigests.ownChanged(step.seen())) {
                 changed.add(step.host());
             }
         }
     }
 
-    /**
-     * Why the saved plan cannot be applied; empty if it covers everything that is needed now.
-     *
-     * @param ops the operations that a step needs now; empty if the recipe does not have the step
-     */
-    static Optional<Failure> stale(Plan saved, Plan now, Function<PlannedStep, Optional<List<Op>>> ops) {
-        var missing = MissingSteps.refusal(saved, step -> ops.apply(step).isPresent());
+    /** Why the saved plan cannot be applied; empty if it covers everything that is needed now. */
+    static Optional<Failure> stale(Plan saved, Plan now, Planner planner) {
+        var missing = MissingSteps.refusal(saved, step -> planner.ops(step).isPresent());
         if (missing.isPresent()) {
             return missing;
         }
@@ -65,14 +63,14 @@ final class SavedPlanCheck {
         }
         var held = new SavedPlanCheck(saved, now);
         return now.steps().stream()
-                .flatMap(step -> ops.apply(step).stream()
+                .flatMap(step -> planner.ops(step).stream()
                         .filter(needed -> needed.stream().anyMatch(Op::changes)) // to wait is always allowed
-                        .flatMap(needed -> held.refusal(step, needed).stream()))
+                        .flatMap(needed -> held.refusal(step, needed, planner).stream()))
                 .findFirst()
                 .or(() -> LossBounds.refusal(saved, now.steps()));
     }
 
-    private Optional<Failure> refusal(PlannedStep now, List<Op> ops) {
+    private Optional<Failure> refusal(PlannedStep now, List<Op> ops, Planner planner) {
         var before = shown.get(place(now));
         var beyond = bounds.beyond(now.id(), now.host(), ops);
         var reason = "";
@@ -83,7 +81,10 @@ final class SavedPlanCheck {
                     .orElse("");
         } else if (before == null) {
             reason = "the saved plan does not show this step, which has become necessary since (" + now.reason() + ")";
-        } else if (!ReadDigests.same(ReadDigests.after(before.seen(), now.host(), changed), now.seen())) {
+        } else if (!ReadDigests.same(
+                ReadDigests.after(before.seen(), now.host(), changed),
+                now.seen(),
+                seen -> planner.stillAnswers(now, seen))) {
             reason = "the state that this step was planned for has changed since the plan was saved";
         } else if (beyond.isPresent() || !changed.contains(now.host()) && !within(before.diff(), now.diff())) {
             reason =
@@ -100,6 +101,13 @@ final class SavedPlanCheck {
     private static boolean within(List<String> shown, List<String> now) {
         var left = new ArrayList<>(shown);
         return now.stream().filter(line -> line.startsWith("  ")).allMatch(left::remove);
+    }
+
+    private static List<Map<String, String>> commands(PlannedStep step) {
+        return step.ops().stream()
+                .filter(op -> op.kind().equals("run"))
+                .map(PlannedOp::with)
+                .toList();
     }
 
     private static Map<List<String>, PlannedStep> byPlace(Plan plan) {

@@ -23,15 +23,20 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
 import io.kha.step.Placement;
 import io.kha.testing.Failure;
 import io.kha.testing.Program;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -166,6 +171,51 @@ class SavedPlanTest {
         bench.fleet.host("m2").write("/opt/b", "y");
         bench.fleet.host("m1").write("/opt/in", "another");
         refused(json, "curious", "the state that this step was planned for has changed", other, CURIOUS);
+    }
+
+    /** A step on m1 that makes some of its reads only before m2 has got its file, or only afterwards. */
+    private static Placement following(boolean afterwards) {
+        var reads = IntStream.range(0, 8)
+                .<Read<?>>mapToObj(i -> Read.text("/opt/" + i))
+                .toList();
+        return on("m1", step("following", Lists.with(reads, Read.text("/opt/a")), (seen, fleet) -> {
+            var done = fleet.seen(fleet.cluster().host("m2")).text("/opt/b").equals("y");
+            (done == afterwards ? reads.subList(0, 7) : List.of(reads.get(0), reads.get(7))).forEach(seen::get);
+            return written(seen, "/opt/a", "x");
+        }));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, /opt/7", "false, /opt/3"})
+    void aStepMayAskItsHostOtherThingsOnceOthersHaveGotFurther(boolean afterwards, String askedBefore) {
+        Placement[] steps = {following(afterwards), on("m2", file("/opt/b", "y"))};
+        var json = saved(steps);
+        bench.fleet.host("m2").write("/opt/b", "y");
+        for (var path : List.of("/opt/0", askedBefore)) {
+            bench.fleet.host("m1").write(path, "another");
+            refused(json, "following", "the state that this step was planned for has changed", steps);
+            bench.fleet.host("m1").delete(path);
+        }
+        assertEquals(1, apply(json, e -> {}, steps).orThrow().changes());
+    }
+
+    @Test
+    void aCommandThatFailedHalfWayGoesOn() {
+        var paths = List.of("/opt/x", "/opt/y");
+        bench.fleet.program("make", (host, argv, input) -> {
+            host.write(argv.get(1), "made");
+            return argv.size() == 2 ? Program.ok("") : new CommandAnswer(1, "", "no room for the second");
+        });
+        var step = on("m1", step("make", List.of(Read.text("/opt/x"), Read.text("/opt/y")), (seen, fleet) -> {
+            var left = paths.stream().filter(path -> seen.text(path).isEmpty()).toList();
+            var whole = run(Map.of(), "make", "/opt/x", "/opt/y");
+            var part = run(Map.of(), Lists.concat(List.of("make"), left).toArray(String[]::new));
+            return left.isEmpty() ? Decision.satisfied() : Decision.change("not made", part.partOf(whole));
+        }));
+        var json = saved(step);
+        assertInstanceOf(Outcome.Failed.class, apply(json, e -> {}, step));
+        apply(json, e -> {}, step).orThrow();
+        assertEquals("made", bench.fleet.host("m1").text("/opt/y"));
     }
 
     @Test
