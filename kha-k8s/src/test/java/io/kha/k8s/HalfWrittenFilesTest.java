@@ -149,6 +149,14 @@ class HalfWrittenFilesTest extends WithSeededHosts {
     }
 
     @Test
+    void aRotationDoesNotBeginWithTheCopyOfOtherWork() {
+        running(c -> {});
+        fleet.host("m1").write("/var/lib/kha/before-kubeadm" + VIP, "# removed since\n");
+        interrupt(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA), "script rotate-control-plane");
+        assertEquals(List.of(), fleet.host("m1").below("/var/lib/kha/before-kubeadm"));
+    }
+
+    @Test
     void theKubeletsOwnFiles() {
         running(c -> {});
         var host = fleet.host("w1");

@@ -1,15 +1,22 @@
 package io.kha.internal.recipe.rotation;
 
 import io.kha.Rotation;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -30,7 +37,7 @@ record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) imple
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(RotationNote.READ);
+        return List.of(RotationNote.READ, Read.file(Notes.BEFORE_KUBEADM));
     }
 
     @Override
@@ -38,8 +45,19 @@ record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) imple
         var note = RotationNote.of(fleet);
         var due = note.map(now -> done ? now.stage() == stage : now.next() == stage && !now.isOver())
                 .orElse(stage == Rotation.TRUST_BOTH && !keys.isEmpty());
-        return Decision.of(
-                "the note is missing",
-                due ? new RotationNote(note.map(RotationNote::keys).orElse(keys), stage, done).write(seen) : List.of());
+        List<Op> ops =
+                due ? new RotationNote(note.map(RotationNote::keys).orElse(keys), stage, done).write(seen) : List.of();
+        // The stage's scripts would take files from a copy that other work has left. Read aside, so earlier saved plans
+        // keep their digests.
+        if (!done
+                && !ops.isEmpty()
+                && PlannedFleet.unchanged(fleet)
+                        .seen(seen.host())
+                        .file(Notes.BEFORE_KUBEADM)
+                        .exists()) {
+            var remove = NeededOps.command(List.of("rm", "-rf", Notes.BEFORE_KUBEADM), Duration.ofMinutes(1), Map.of());
+            ops = Lists.concat(List.of(remove), ops);
+        }
+        return Decision.of("the note is missing", ops);
     }
 }

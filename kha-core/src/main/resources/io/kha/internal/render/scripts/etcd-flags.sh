@@ -1,3 +1,3 @@
 # plan: restart kubeadm's etcd with the definition's flags
 # The apiserver beside it keeps running: one that starts needs writes, which a full etcd refuses.
-or_back replace_pod etcd
+with_own_copy or_back replace_pod etcd

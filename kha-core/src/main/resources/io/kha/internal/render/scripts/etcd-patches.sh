@@ -1,2 +1,2 @@
 # plan: restart kubeadm's etcd with the definition's patches and flags
-or_back replace_pod etcd phase etcd local
+with_own_copy or_back replace_pod etcd phase etcd local

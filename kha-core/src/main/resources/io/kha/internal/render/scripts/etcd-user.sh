@@ -27,4 +27,4 @@ change() {
   rewrite $manifest wanted
   within 240 "etcd does not work as the user $user" works
 }
-or_back change
+with_own_copy or_back change

@@ -1,7 +1,7 @@
 # plan: $3.., and restart the control plane $1
 how=$1 names=$2
 shift 2
-guarded renew_each "$names" "$@"
+with_own_copy guarded renew_each "$names" "$@"
 
 # A stacked etcd reads its certificates for each connection, and needs no restart.
 programs=(kube-apiserver kube-controller-manager kube-scheduler)

@@ -1,5 +1,5 @@
 # plan: restart $1.. with a new manifest, and write kubeadm-config
 change() { for program; do replace_pod "$program" phase control-plane "${program#kube-}"; done; }
-or_back change "$@"
+with_own_copy or_back change "$@"
 # Joins and upgrades write manifests from this ConfigMap, so it gets only what has run.
 within 180 'the ConfigMap kubeadm-config cannot be written' upload_config
