@@ -1,7 +1,6 @@
 package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
@@ -13,6 +12,7 @@ import io.kha.Leader;
 import io.kha.Programs;
 import io.kha.RunEvent;
 import io.kha.Timeline;
+import io.kha.fixtures.Needs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PagesTest {
     private static final Instant NOW = Instant.parse("2026-01-15T08:00:00Z");
-    private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
 
     /** Writes what is wrong into the title. */
     private static final String LOOK = """
@@ -94,10 +93,10 @@ class PagesTest {
     }
 
     private String wrong(String page) throws Exception {
-        assumeTrue(Files.isExecutable(CHROMIUM), "there is no " + CHROMIUM);
+        var chromium = Needs.program("chromium");
         var file = Files.writeString(folder.resolve("page.html"), page.replace("</body>", LOOK + "</body>"));
         var process = new ProcessBuilder(
-                        CHROMIUM.toString(),
+                        chromium.toString(),
                         "--headless",
                         "--no-sandbox", // or root cannot start it; the page is ours
                         "--disable-gpu",

@@ -2,8 +2,8 @@ package io.kha.internal.recipe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kha.fixtures.Needs;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.etcd.EtcdAlarmLifted;
 import java.io.IOException;
@@ -44,13 +44,12 @@ class EtcdSpaceScriptTest {
 
     @BeforeEach
     void start() throws Exception {
-        assumeTrue(
-                Stream.of("etcd", "etcdctl").allMatch(name -> Files.isExecutable(Path.of("/usr/bin", name))),
-                "etcd and etcdctl are not installed on this machine");
+        var etcdProgram = Needs.program("etcd").toString();
+        var etcdctlProgram = Needs.program("etcdctl").toString();
         var client = freeUrl();
         var peer = freeUrl();
         etcd = new ProcessBuilder(
-                        "/usr/bin/etcd",
+                        etcdProgram,
                         "--data-dir=" + folder.resolve("data"),
                         "--quota-backend-bytes=" + QUOTA,
                         "--listen-client-urls=" + client,
@@ -64,7 +63,7 @@ class EtcdSpaceScriptTest {
         etcdctl = List.of(
                 "env",
                 "ETCDCTL_API=3",
-                "/usr/bin/etcdctl",
+                etcdctlProgram,
                 "--endpoints=" + client,
                 "--dial-timeout=30s",
                 "--command-timeout=30s");

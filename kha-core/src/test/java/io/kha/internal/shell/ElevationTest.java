@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,9 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ElevationTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"/bin/sh", "/bin/bash", "/bin/dash", "/usr/bin/fish", "/usr/bin/tcsh", "/usr/bin/zsh"})
-    void every_login_shell_starts_the_script(String shell) throws Exception {
-        Assumptions.assumeTrue(Files.isExecutable(Path.of(shell)), "needs " + shell);
+    @ValueSource(strings = {"sh", "bash", "dash", "fish", "tcsh", "zsh"})
+    void every_login_shell_starts_the_script(String name) throws Exception {
+        var shell = Needs.program(name).toString();
         for (Elevation elevation : List.of(Elevation.NONE, Elevation.SUDO)) {
             if (elevation != Elevation.NONE) {
                 Needs.root();
@@ -50,9 +49,9 @@ class ElevationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/bin/bash", "/bin/dash", "/usr/bin/fish", "/usr/bin/tcsh", "/usr/bin/zsh"})
-    void every_byte_of_a_script_in_the_command_line_arrives(String shell) throws Exception {
-        Assumptions.assumeTrue(Files.isExecutable(Path.of(shell)), "needs " + shell);
+    @ValueSource(strings = {"bash", "dash", "fish", "tcsh", "zsh"})
+    void every_byte_of_a_script_in_the_command_line_arrives(String name) throws Exception {
+        var shell = Needs.program(name).toString();
         var bytes = new byte[255];
         IntStream.range(0, bytes.length).forEach(i -> bytes[i] = (byte) (i + 1));
         var all = new String(bytes, StandardCharsets.ISO_8859_1);

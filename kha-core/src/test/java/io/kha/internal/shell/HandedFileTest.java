@@ -64,7 +64,7 @@ class HandedFileTest {
     @BeforeEach
     void begin() throws IOException {
         Needs.root();
-        assumeTrue(Files.isExecutable(Path.of("/usr/sbin/sshd")), "needs Debian's package openssh-server");
+        Needs.program("sshd");
         Files.createDirectories(Path.of("/run/sshd"));
         folder = Files.createTempDirectory(Path.of("/run"), "kha-test"); // sshd refuses a root below /tmp
         new Random(1).nextBytes(bytes);
@@ -253,9 +253,9 @@ class HandedFileTest {
 
     @Test
     void hosts_without_sshd_or_sftp_say_so_and_get_the_file() throws Exception {
-        new Writer(0, Shells.after("mount --bind /dev/null /usr/sbin/sshd")).install();
+        new Writer(0, Shells.after("mount --bind /dev/null " + Needs.program("sshd"))).install();
         new Writer(1).install();
-        new Writer(2, Shells.after("mount --bind /dev/null /usr/bin/sftp")).install();
+        new Writer(2, Shells.after("mount --bind /dev/null " + Needs.program("sftp"))).install();
 
         assertEquals(2, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).endsWith("there is no program sshd"), warnings::toString);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Secret;
+import io.kha.fixtures.Needs;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Batch;
 import io.kha.transport.CommandAnswer;
@@ -30,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -387,11 +387,11 @@ class ShellConnectionTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 1 << 20, (1 << 20) + 1})
     void a_file_is_flushed_before_it_is_named_and_its_folder_after(int size) throws Exception {
-        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
+        var strace = Needs.program("strace").toString();
         Path trace = folder.resolve("trace");
         String calls = "trace=openat,fchownat,fchmodat,write,fsync,rename,renameat,renameat2";
         var traced = new LocalShell(
-                "here", List.of("strace", "-f", "-y", "-qq", "-e", calls, "-o", trace.toString(), "/bin/sh", "-c"));
+                "here", List.of(strace, "-f", "-y", "-qq", "-e", calls, "-o", trace.toString(), "/bin/sh", "-c"));
         try (var lease = connect(List.of()).lease("test", false);
                 var c = new ShellConnection(traced, Elevation.NONE, folder + "/state")) {
             done(c, lease, List.of(write("file", Content.of("x".repeat(size)))));

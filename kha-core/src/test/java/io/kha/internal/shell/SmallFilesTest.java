@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -180,7 +179,7 @@ class SmallFilesTest {
 
     @Test
     void theyAreFlushedFirst_thenNamedInTheirOrder_thenTheirFoldersAreFlushed() throws Exception {
-        needsStrace();
+        Needs.program("strace");
         Path trace = folder.resolve("trace");
         var names = List.of("a/1", "b/1", "a/2", "b/2", "a/3");
         try (var lease = connect(List.of()).lease("test", false);
@@ -227,7 +226,7 @@ class SmallFilesTest {
 
     @Test
     void aFolderThatCannotBeFlushed_isAFailureOfTheFirstInIt() throws Exception {
-        needsStrace();
+        Needs.program("strace");
         try (var lease = connect(List.of()).lease("test", false);
                 var c = new ShellConnection(
                         traced("-o", "/dev/null", "-P", folder.toString(), "-e", "inject=fsync:error=EIO"),
@@ -244,7 +243,7 @@ class SmallFilesTest {
 
     @Test
     void aNameThatCannotBeGiven_isAFailureOfItsFile_andThoseBeforeAreFlushed() throws Exception {
-        needsStrace();
+        Needs.program("strace");
         Path trace = folder.resolve("trace");
         try (var lease = connect(List.of()).lease("test", false);
                 var c = new ShellConnection(
@@ -363,7 +362,7 @@ class SmallFilesTest {
     @ParameterizedTest
     @CsvSource({"fsync,0", "renameat2,1"})
     void aWriterThatIsPutOutMeanwhile_namesNoMore(String call, int named) throws Exception {
-        needsStrace();
+        Needs.program("strace");
         Path epoch = folder.resolve("state/epoch");
         try (var first = connect(List.of());
                 var lease = first.lease("first", false);
@@ -398,10 +397,6 @@ class SmallFilesTest {
                 Stream.of(Stream.of("strace", "-f", "-qq"), Stream.of(options), Stream.of("/bin/sh", "-c"))
                         .flatMap(s -> s)
                         .toList());
-    }
-
-    private static void needsStrace() {
-        Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
     }
 
     private static void assertNoneLeft(Path in) throws Exception {

@@ -2,8 +2,8 @@ package io.kha.internal.recipe.base;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kha.fixtures.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ class AptSourceTest {
 
     @Test
     void theRealAptRefusesTheSame() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/apt-get")), "apt-get is not there");
+        Needs.program("apt-get");
         var random = new Random(7);
         int refused = 0;
         for (int i = 0; i < CASES; i++) {

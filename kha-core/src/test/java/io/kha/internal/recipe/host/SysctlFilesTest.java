@@ -3,6 +3,7 @@ package io.kha.internal.recipe.host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kha.fixtures.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ class SysctlFilesTest {
 
     @Test
     void theRealOneSetsTheSame() throws Exception {
-        assumeTrue(Files.isExecutable(REAL), "systemd-sysctl is not there");
+        Needs.program(REAL.toString()); // on no path, so it is named in full
         assumeTrue(run("true").isPresent(), "this user may not make namespaces");
         for (var before : List.of("0", "1")) {
             var random = new Random(before.hashCode());
