@@ -68,6 +68,7 @@ class InjectionTest {
                     + " Builder.masters, Builder.masters address, Builder.masters name, Builder.serviceSubnet, Builder.workers,"
                     + " Builder.workers address, Builder.workers name, CloudProvider.controller, CloudProvider.providerId, Cluster.name, Cni.backend, Cni.bridge, Cni.chart, Cni.flannel,"
                     + " Cni.image, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet,"
+                    + " ContainerdSettings.defaultRuntime, ContainerdSettings.root, ContainerdSettings.runtimes key, ContainerdSettings.runtimes value,"
                     + " Dns.limits key, Dns.limits value, Dns.requests key, Dns.requests value, Dns.upstream, Dns.zone,"
                     + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
                     + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"

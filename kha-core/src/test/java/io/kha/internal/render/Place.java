@@ -8,6 +8,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ConfigFile;
 import io.kha.ContainerRuntime;
+import io.kha.ContainerdSettings;
 import io.kha.Dns;
 import io.kha.DualStack;
 import io.kha.Endpoint;
@@ -60,6 +61,8 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                     .runtime(ContainerRuntime.docker())
                     .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
                     .network(Cni.bridge("10.244.0.0/16")));
+
+    private static final String PROGRAM = "/usr/bin/plain";
 
     /** A part of a cluster: the class that has its settings, one to begin with, and how it becomes part of a cluster. */
     record Part(String name, Class<?> type, Object value, BiConsumer<Cluster.Builder, Object> place) {}
@@ -153,12 +156,24 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                         SnapshotTimer.every(Duration.ofHours(1)),
                         (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),
                 new Part("hardening", Hardening.class, Hardening.cis(), (c, v) -> c.hardening((Hardening) v)),
+                new Part(
+                        "containerd",
+                        ContainerdSettings.class,
+                        ContainerdSettings.asFound(),
+                        (c, v) -> c.system(s -> s.containerd(d -> withItsRuntime((ContainerdSettings) v)))),
                 new Part("pki", Pki.class, Pki.generated(), (c, v) -> c.pki((Pki) v)),
                 new Part(
                         "system",
                         OperatingSystem.class,
                         OperatingSystem.asFound(),
                         (c, v) -> c.system((OperatingSystem) v)));
+    }
+
+    /** A default runtime has to be among the runtimes. */
+    private static ContainerdSettings withItsRuntime(ContainerdSettings settings) {
+        return settings.defaultRuntime()
+                .map(name -> settings.runtimes(Map.of(name, PROGRAM)))
+                .orElse(settings);
     }
 
     private static boolean takesText(Method m) {
@@ -192,7 +207,8 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                         var types = List.of(m.getParameterTypes());
                         if (types.contains(Map.class)) {
                             places.add(new Place(name + " value", part, m, t -> Map.of("some-flag", t)));
-                            places.add(new Place(name + " key", part, m, t -> Map.of(t, "plain")));
+                            var value = part.type == ContainerdSettings.class ? PROGRAM : "plain";
+                            places.add(new Place(name + " key", part, m, t -> Map.of(t, value)));
                         } else if (types.contains(Host.class)
                                 || types.contains(Host[].class)
                                 || types.contains(Collection.class)) {
