@@ -12,10 +12,12 @@ import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.ContainerdSettings;
 import io.kha.InvalidClusterException;
+import io.kha.Outcome;
 import io.kha.Pool;
 import io.kha.Secret;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.TomlText;
+import io.kha.transport.Op;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** kha's and the definition's settings in containerd's configuration, and its drop-ins. */
 class ContainerdSettingsTest {
@@ -96,6 +99,14 @@ class ContainerdSettingsTest {
             assertFalse(lab.plan().diff().contains("runtime/settings"));
             assertEquals(List.of(), lab.plan().errors());
             refused(lab, with(d -> d.defaultRuntime("runc")), "no `version`");
+            refused(
+                    lab,
+                    SMALL.with(c -> c.images(i -> i.mirror("docker.io", "https://mirror.example.org"))),
+                    "with mirrors in it");
+            refused(
+                    lab,
+                    SMALL.with(c -> c.images(i -> i.login("r.example.org", "kha", Secret.of("the-password")))),
+                    "with logins in it");
         }
         lab.fleet.host(WORKER).write(ContainerdConfig.PATH, "oom_score = -1\n");
         refused(lab, withDropIn("version = 2\n"), "in the drop-in's format");
@@ -151,6 +162,95 @@ class ContainerdSettingsTest {
             assertTrue(change(lab, wanted).contains("runtime/settings-used"));
         }
         assertFalse(lab.fleet.host(WORKER).file(DROP_IN).exists());
+    }
+
+    private static boolean restarts(Point point) {
+        return point.op() instanceof Op.Exec exec && exec.argv().contains("restart-containerd");
+    }
+
+    @Test
+    void whatContainerdRefusesOnOneNodeReachesNoOther() {
+        var lab = Lab.built(SMALL);
+        var before = file(lab, WORKER);
+        var wanted = withDropIn("version = 2\n").with(c -> c.system(s -> s.containerd(d -> d.defaultRuntime("runc"))));
+        var next = new Lab(wanted, lab.fleet);
+        assertEquals(
+                List.of("runtime/settings-used"),
+                next.plan().steps().stream().map(step -> step.id()).distinct().toList());
+        var diff = next.plan().diff();
+        assertTrue(diff.matches("(?s).*keep-containerd.*own\\.toml.*restart-containerd.*"), diff);
+        lab.fleet.failAt(ContainerdSettingsTest::restarts, Fault.exit(1, "refused"));
+        assertTrue(next.apply() instanceof Outcome.Failed);
+        assertFalse(lab.fleet.host(WORKER).file(DROP_IN).exists());
+        assertEquals(before, file(lab, WORKER));
+        change(lab, SMALL);
+    }
+
+    @Test
+    void aNewHostsRunningContainerdGetsItsFirstFileWhereItCanBeTakenBack() {
+        var lab = new Lab(withDropIn("version = 2\n"));
+        lab.fleet.host(WORKER).install("containerd", "*");
+        lab.fleet.host(WORKER).delete(ContainerdConfig.PATH);
+        lab.fleet.host(WORKER).start("containerd.service");
+        var ops = lab.plan().steps().stream()
+                .filter(step -> step.host().equals(WORKER) && step.id().equals("runtime/settings"))
+                .flatMap(step -> step.ops().stream())
+                .map(op -> op.what())
+                .toList()
+                .toString();
+        assertTrue(ops.matches(".*keep-containerd.*own.toml.*config.toml.*restart-containerd.*"), ops);
+        assertFalse(change(lab, lab.cluster).contains("host/files"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BindsTo, true", "Requires, true", "Wants, false"})
+    void aPlanNamesADockerThatRestartsWithContainerd(String dependency, boolean named) {
+        var lab = Lab.built(SMALL);
+        var host = lab.fleet.host(WORKER);
+        host.write("/etc/systemd/system/docker.service.d/own.conf", "[Unit]\n" + dependency + "=containerd.service\n");
+        host.install("docker.io", "*");
+        host.start("docker.service");
+        var words = "also restarts Docker";
+        assertFalse(lab.plan().problems().toString().contains(words), "nothing restarts");
+        for (var wanted : List.of(
+                withDropIn("version = 2\n"),
+                SMALL.with(c -> c.images(i -> i.mirror("docker.io", "https://mirror.example.org"))),
+                SMALL.with(c -> c.images(i -> i.login("r.example.org", "kha", Secret.of("the-password")))))) {
+            assertEquals(
+                    named ? List.of(WORKER) : List.of(),
+                    new Lab(wanted, lab.fleet)
+                            .plan().problems().stream()
+                                    .filter(problem -> problem.toString().contains(words))
+                                    .map(problem -> problem.where())
+                                    .toList());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"oom_score = -1\n", "[plugins.cri.registry]\n  config_path = \"/etc/containerd/certs.d\"\n"})
+    void aFileWithoutAVersionGetsTheNamesOfContainerd1AndOf2(String own) {
+        var lab = Lab.built(SMALL);
+        lab.fleet
+                .host(WORKER)
+                .write(
+                        ContainerdConfig.PATH,
+                        own + "[plugins.cri.containerd.runtimes.runc.options]\n  SystemdCgroup = true\n");
+        change(
+                lab,
+                with(d -> d.defaultRuntime("runc"))
+                        .with(c -> c.images(i -> i.mirror("docker.io", "https://mirror.example.org")
+                                .login("r.example.org", "kha", Secret.of("the-password")))));
+        var file = file(lab, WORKER);
+        for (var plugin : List.of("plugins.cri.", "plugins.\"io.containerd.cri.v1.images\".")) {
+            assertEquals(Optional.of("\"/etc/containerd/certs.d\""), file.value(plugin + "registry.config_path"));
+            assertTrue(file.value(plugin + "registry.configs.\"r.example.org\".auth.auth")
+                    .isPresent());
+            assertEquals(Optional.of("true"), file.value(plugin + "image_pull_with_sync_fs"));
+            assertEquals(
+                    Optional.of("\"runc\""),
+                    file.value(plugin.replace("images", "runtime") + "containerd.default_runtime_name"));
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.node.NoWorkers;
 import io.kha.internal.recipe.node.PulledImages;
 import io.kha.internal.recipe.node.WorkersBehind;
 import io.kha.internal.recipe.removal.RemovedHosts;
+import io.kha.internal.recipe.runtime.BoundDocker;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.RemovedApis;
 import io.kha.internal.recipe.workloads.Webhooks;
@@ -38,6 +39,7 @@ public final class Reviews {
             new Review(Topic.ADDONS, plan -> ChartPorts.warnings(plan.fleet())),
             new Review(Topic.DISRUPTION, plan -> WorkersBehind.warnings(plan.fleet())),
             new Review(Topic.DISRUPTION, Outages::warnings),
+            new Review(Topic.DISRUPTION, BoundDocker::warnings),
             new Review(Topic.DISRUPTION, Webhooks::warnings),
             new Review(Topic.TAINTS, plan -> NoWorkers.warnings(plan.fleet(), plan.steps())),
             new Review(Topic.EXISTING_ETCD, ExistingEtcdLimits::warnings),

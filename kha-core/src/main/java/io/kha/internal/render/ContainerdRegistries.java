@@ -21,6 +21,10 @@ public final class ContainerdRegistries {
     private static final String SETTING = "  config_path = \"" + FOLDER + "\"";
     private static final String NOTE = "# Added by kha for the mirrors of registries.";
 
+    private static final String IMAGES = "\"io.containerd.cri.v1.images\"";
+    private static final Pattern OF_LATER_FORMATS =
+            Pattern.compile("(?m)^[ \\t]*(imports\\s*=|\\[.*io\\.containerd\\.(grpc\\.v1\\.cri|cri\\.v1\\.runtime))");
+
     private ContainerdRegistries() {}
 
     /** The folder that a configuration names; the first one if there are several. */
@@ -54,7 +58,7 @@ public final class ContainerdRegistries {
         } else if (section >= 0) {
             lines.add(section + 1, SETTING);
         } else {
-            lines.addAll(List.of(NOTE, "[plugins." + plugin(configuration) + ".registry]", SETTING));
+            lines.addAll(List.of(NOTE, "[plugins." + plugins(configuration).get(0) + ".registry]", SETTING));
         }
         return String.join("\n", lines) + "\n";
     }
@@ -71,10 +75,36 @@ public final class ContainerdRegistries {
         return version.find() ? Integer.parseInt(version.group(1)) : configuration.isBlank() ? 2 : 1;
     }
 
-    /** The name of the plugin for images, which depends on the format of the configuration. */
-    public static String plugin(String configuration) {
+    /**
+     * The names of the plugin for images in a configuration. Format 1 needs two: containerd 1 reads only the short one there, and 2.0 to 2.2
+     * only the other, because they skip the plugins' migration for that format.
+     */
+    public static List<String> plugins(String configuration) {
         int format = format(configuration);
-        return format >= 3 ? "\"io.containerd.cri.v1.images\"" : format == 2 ? "\"io.containerd.grpc.v1.cri\"" : "cri";
+        return format < 2 ? List.of("cri", IMAGES) : List.of(format == 2 ? "\"io.containerd.grpc.v1.cri\"" : IMAGES);
+    }
+
+    /**
+     * Whether a file has format 1, and the plugin's short name may do harm in it. containerd 1 refuses that name if an import has format 2,
+     * and containerd 2 replaces a table with a long name by it.
+     */
+    public static boolean needsVersion(String configuration) {
+        return format(configuration) < 2
+                && OF_LATER_FORMATS
+                        .matcher(new TomlText(configuration).givenBack().text())
+                        .find();
+    }
+
+    /** Returns a file of format 1 with its folder under both {@link #plugins}, and other files as they are. */
+    public static String underBothNames(String configuration) {
+        var file = new TomlText(configuration);
+        var table = "plugins." + IMAGES + ".registry";
+        return file.value("plugins.cri.registry.config_path")
+                .filter(folder -> !folder.equals("\"\"")
+                        && file.value(table + ".config_path").isEmpty())
+                .flatMap(folder -> file.keeping(table, "config_path", folder))
+                .map(TomlText::text)
+                .orElse(configuration);
     }
 
     private static int section(List<String> lines) {

@@ -34,11 +34,12 @@ public final class LoginFiles {
             return configuration;
         }
         var lines = new ArrayList<String>();
-        logins.forEach((registry, login) -> {
-            lines.add("[plugins." + ContainerdRegistries.plugin(configuration) + ".registry.configs.\"" + host(registry)
-                    + "\".auth]");
-            lines.add("  auth = \"" + encoded(login) + "\" # " + salt); // diffs mask this line
-        });
+        for (var plugin : ContainerdRegistries.plugins(configuration)) {
+            logins.forEach((registry, login) -> {
+                lines.add("[plugins." + plugin + ".registry.configs.\"" + host(registry) + "\".auth]");
+                lines.add("  auth = \"" + encoded(login) + "\" # " + salt); // diffs mask this line
+            });
+        }
         return KhaBlock.in(configuration.isBlank() ? "version = 2\n" : configuration)
                 .with(lines, List::size);
     }

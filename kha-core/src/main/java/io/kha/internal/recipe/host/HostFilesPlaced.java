@@ -1,10 +1,9 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
+import io.kha.ConfigFile;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
-import io.kha.internal.recipe.base.NeededOps;
-import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.DefinedFiles;
@@ -25,6 +24,8 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Writes the files that the definition gives to hosts. It replaces no file of others, which dropping the file could not bring back. */
@@ -74,17 +75,18 @@ public final class HostFilesPlaced extends NamedStep {
                 "a file is missing or differs",
                 Lists.concat(
                         restarts(changed, seen, fleet.cluster()),
-                        containerd(changed, seen, fleet.cluster()),
-                        DefinedFiles.placed(seen, fleet, files)));
+                        DefinedFiles.placed(seen, fleet, own(seen, fleet.cluster()))));
     }
 
-    private static List<Op> containerd(List<String> changed, Seen seen, Cluster cluster) {
-        return changed.stream().anyMatch(ContainerdConfig::isDropIn)
+    /** A containerd that runs gets its drop-ins from the steps that restart it, which take back what it refuses. */
+    private static Map<String, ConfigFile> own(Seen seen, Cluster cluster) {
+        var files = new TreeMap<>(cluster.system().files());
+        files.keySet()
+                .removeIf(path -> ContainerdConfig.isDropIn(path)
                         && cluster.runtime().engine() == Engine.CONTAINERD
                         && Where.isNode(cluster, seen.host())
-                        && seen.unit(cluster.runtime().unit()).isActive()
-                ? NeededOps.text(seen, Notes.CONTAINERD_RESTART, "")
-                : List.of();
+                        && seen.unit(cluster.runtime().unit()).isActive());
+        return files;
     }
 
     /** Leaves the restarts to the steps that change settings. A unit from binaries needs no marker: it has the digests of its files. */

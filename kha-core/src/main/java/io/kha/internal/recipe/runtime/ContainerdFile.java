@@ -11,18 +11,10 @@ import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** What containerd's configuration on a host has to be: the file that kha or the host has brought, with kha's and the definition's settings. */
 public final class ContainerdFile {
     private static final String PUBLIC = "registry.k8s.io";
-
-    /**
-     * What may make format 1's name of the plugin wrong. containerd 1 refuses that name if an import has format 2, and containerd 2 keeps by
-     * chance either the table with the short name or that with the long one.
-     */
-    private static final Pattern OF_FORMAT_2 =
-            Pattern.compile("(?m)^[ \\t]*(imports\\s*=|\\[.*io\\.containerd\\.grpc\\.v1\\.cri)");
 
     private record Setting(String table, String key, String value) {}
 
@@ -59,15 +51,15 @@ public final class ContainerdFile {
     /** Empty if the file is written in a way that kha cannot edit. */
     static Optional<TomlText> wanted(String text, Seen seen, Fleet fleet, boolean format4) {
         var base = base(text, seen, fleet, format4);
-        var file = Optional.of(base)
-                .filter(any -> ContainerdRegistries.format(base.text()) > 1
-                        || !OF_FORMAT_2.matcher(base.text()).find());
+        var file = Optional.of(base).filter(any -> !ContainerdRegistries.needsVersion(base.text()));
         // Files that lie unread on a node, or beside the host's own configuration, stay so.
         boolean imports = !DropIns.of(fleet.cluster()).isEmpty()
                 || (ContainerdConfig.driver(base.text()).isPresent()
                         && (!seen.get(Roles.KUBELET).exists() || DropIns.areImported(new TomlText(text))));
-        for (var each : changes(base, imports, settings(seen, fleet.cluster()))) {
-            file = file.flatMap(before -> before.with(each.table(), each.key(), each.value()));
+        for (var plugin : ContainerdRegistries.plugins(base.text())) {
+            for (var each : changes(base, "plugins." + plugin, imports, settings(seen, fleet.cluster()))) {
+                file = file.flatMap(before -> before.with(each.table(), each.key(), each.value()));
+            }
         }
         return file;
     }
@@ -82,19 +74,25 @@ public final class ContainerdFile {
             return new TomlText(ContainerdConfig.renewed(file.text(), sandbox, format4));
         }
         // A mirror that was filled from kubeadm's list lacks containerd's own default.
-        boolean pinned = ContainerdRegistries.format(file.text()) >= 3;
-        var table = "plugins." + ContainerdRegistries.plugin(file.text()) + (pinned ? ".pinned_images" : "");
+        var mirrored = sandbox.filter(any -> cluster.images().mirrors().containsKey(PUBLIC));
+        for (var plugin : ContainerdRegistries.plugins(file.text())) {
+            file = withSandbox(file, plugin, mirrored);
+        }
+        return file;
+    }
+
+    private static TomlText withSandbox(TomlText file, String plugin, Optional<String> sandbox) {
+        boolean pinned = plugin.contains("images");
+        var table = "plugins." + plugin + (pinned ? ".pinned_images" : "");
         var key = pinned ? "sandbox" : "sandbox_image";
-        return sandbox.filter(any -> cluster.images().mirrors().containsKey(PUBLIC))
-                .filter(any -> file.value(table + "." + key)
+        return sandbox.filter(any -> file.value(table + "." + key)
                         .map(own -> own.startsWith("\"" + PUBLIC + "/pause:"))
                         .orElse(true))
                 .flatMap(image -> file.keeping(table, key, quoted(image)))
                 .orElse(file);
     }
 
-    private static List<Setting> changes(TomlText base, boolean imports, ContainerdSettings settings) {
-        var images = "plugins." + ContainerdRegistries.plugin(base.text());
+    private static List<Setting> changes(TomlText base, String images, boolean imports, ContainerdSettings settings) {
         var all = new ArrayList<>(List.of(new Setting(images, "image_pull_with_sync_fs", "true")));
         if (imports && !DropIns.areImported(base)) {
             var others = base.value("imports").orElse("[]").replaceFirst("^\\[\\s*", "");

@@ -31,7 +31,8 @@ import java.util.Optional;
 
 /**
  * Writes {@link ContainerdFile}'s settings into a configuration that exists. It comes before containerd is started, so that it can mend one
- * with which containerd fails. A new host's containerd is restarted at once, and a node's by {@link ContainerdRestarted}.
+ * with which containerd fails. A new host's containerd is restarted at once, and a node's by {@link ContainerdRestarted}. That step also
+ * writes what may have to be taken back, so that it reaches no node before the one before runs with it.
  */
 public final class ContainerdSet extends NamedStep implements MaintenanceStep {
     private static final String PATH = ContainerdConfig.PATH;
@@ -46,12 +47,18 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(
+        return reads(scope.cluster());
+    }
+
+    static List<Read<?>> reads(Cluster cluster) {
+        return Lists.concat(
                 Roles.reads(),
-                Read.text(PATH),
-                new Read.Unit(ContainerdNeed.SERVICE),
-                ContainerdRestarted.DUE,
-                DefinedFiles.NOTE);
+                List.of(
+                        Read.text(PATH),
+                        new Read.Unit(ContainerdNeed.SERVICE),
+                        ContainerdRestarted.DUE,
+                        DefinedFiles.NOTE),
+                DefinedFiles.reads(DropIns.files(cluster)));
     }
 
     @Override
@@ -60,44 +67,84 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
         var now = new TomlText(seen.text(PATH));
         boolean isNode = seen.get(Roles.KUBELET).exists();
         boolean moves = Pending.moveToContainerd(seen, cluster);
-        boolean getsFirst = moves || RuntimeReady.hasNoConfiguration(seen, cluster);
-        var edited = getsFirst
+        var edited = getsFirst(seen, cluster)
                 ? Optional.of(new TomlText(ContainerdFile.first(true, seen, fleet)))
-                : ContainerdFile.wanted(now.text(), seen, fleet, hasFormat4(now, seen, fleet))
-                        .filter(any -> ImageMirrors.notRegular(seen, PATH).isEmpty());
-        var settings = ContainerdFile.settings(seen, cluster);
-        if (edited.isEmpty()
-                && !(settings.equals(ContainerdSettings.asFound())
-                        && DropIns.of(cluster).isEmpty())) {
+                : edited(seen, fleet);
+        if (edited.isEmpty() && isDefined(seen, cluster)) {
             return ImageMirrors.notRegular(seen, PATH).orElseGet(() -> notEditable(seen));
         }
         var wanted = edited.orElse(now);
         boolean otherRoot = !ContainerdFile.root(wanted).equals(ContainerdFile.root(now));
-        if (isNode && otherRoot && (!moves || settings.root().isPresent())) {
+        boolean hasRoot = ContainerdFile.settings(seen, cluster).root().isPresent();
+        if (isNode && otherRoot && (!moves || hasRoot)) {
             return otherRoot(seen, fleet, ContainerdFile.root(now), ContainerdFile.root(wanted));
         }
         var refusal = DropIns.refusal(seen, cluster, wanted);
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        var ops = new ArrayList<Op>();
-        DropIns.dropped(seen, cluster).forEach(path -> ops.add(new Op.Remove(path)));
-        if (!getsFirst && !wanted.saysTheSameAs(now)) {
-            ops.add(NeededOps.rewritten(seen, PATH, wanted.text()));
+        if (isNode
+                && mayBeTakenBack(seen, cluster)
+                && seen.unit(ContainerdNeed.SERVICE).isActive()) {
+            return Decision.satisfied();
         }
-        boolean due = seen.get(ContainerdRestarted.DUE).exists();
-        if (!due && !ops.isEmpty() && seen.unit(ContainerdNeed.SERVICE).isActive()) {
-            ops.addAll(0, NeededOps.text(seen, Notes.CONTAINERD_RESTART, ""));
-            due = true;
-        }
-        if (due && !isNode) {
+        var ops = new ArrayList<>(writes(seen, fleet));
+        if (!isNode && ContainerdRestarted.isDue(seen, ops)) {
             // Another folder has other images.
             ops.addAll(ContainerdRestarted.ops(
-                    otherRoot || settings.root().isPresent()
+                    seen,
+                    cluster,
+                    otherRoot || hasRoot
                             ? Map.of(new Read.Images(Engine.CONTAINERD), Op.Unsettled.UNSETTLED)
                             : Map.of()));
         }
         return Decision.of("settings are missing or differ", ops);
+    }
+
+    private static boolean getsFirst(Seen seen, Cluster cluster) {
+        return Pending.moveToContainerd(seen, cluster) || RuntimeReady.hasNoConfiguration(seen, cluster);
+    }
+
+    private static Optional<TomlText> edited(Seen seen, Fleet fleet) {
+        var now = new TomlText(seen.text(PATH));
+        return ContainerdFile.wanted(now.text(), seen, fleet, hasFormat4(now, seen, fleet))
+                .filter(any -> ImageMirrors.notRegular(seen, PATH).isEmpty());
+    }
+
+    private static boolean isDefined(Seen seen, Cluster cluster) {
+        return !ContainerdFile.settings(seen, cluster).equals(ContainerdSettings.asFound())
+                || !DropIns.of(cluster).isEmpty();
+    }
+
+    /** Whether the definition has a part in the configuration, so that containerd may refuse it. */
+    static boolean mayBeTakenBack(Seen seen, Cluster cluster) {
+        return isDefined(seen, cluster)
+                || !DropIns.dropped(seen, cluster).isEmpty()
+                || !seen.text(Notes.CONTAINERD_RESTART).isEmpty();
+    }
+
+    /** Writes what differs. Before that, a containerd that runs gets the note of its restart, and a copy of what may be taken back. */
+    static List<Op> writes(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        boolean runs = seen.unit(ContainerdNeed.SERVICE).isActive();
+        boolean keeps = runs && mayBeTakenBack(seen, cluster);
+        var ops = new ArrayList<>(DefinedFiles.placed(seen, fleet, DropIns.files(cluster)));
+        DropIns.dropped(seen, cluster).forEach(path -> ops.add(new Op.Remove(path)));
+        if (!getsFirst(seen, cluster)) {
+            edited(seen, fleet)
+                    .filter(wanted -> !wanted.saysTheSameAs(new TomlText(seen.text(PATH))))
+                    .ifPresent(wanted -> ops.add(NeededOps.rewritten(seen, PATH, wanted.text())));
+        } else if (keeps && RuntimeReady.hasNoConfiguration(seen, cluster)) {
+            ops.add(RuntimeReady.firstConfiguration(seen, fleet));
+        }
+        if (runs && !ops.isEmpty()) {
+            ops.addAll(
+                    0,
+                    keeps
+                            ? ContainerdRestarted.kept(seen, cluster)
+                            : NeededOps.text(seen, Notes.CONTAINERD_RESTART, ""));
+        }
+        return ops;
     }
 
     /** While a node's new programs wait for their drain, that step changes the format, as its plan has shown. */

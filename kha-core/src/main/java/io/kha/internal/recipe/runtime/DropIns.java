@@ -1,11 +1,13 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.ConfigFile;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** containerd's drop-ins among the definition's files. */
@@ -25,12 +28,24 @@ final class DropIns {
     /** Their texts by their paths. */
     static Map<String, String> of(Cluster cluster) {
         var texts = new TreeMap<String, String>();
-        cluster.system().files().forEach((path, file) -> {
-            if (ContainerdConfig.isDropIn(path)) {
-                texts.put(path, new String(file.content().inline(), StandardCharsets.UTF_8));
-            }
-        });
+        files(cluster)
+                .forEach((path, file) ->
+                        texts.put(path, new String(file.content().inline(), StandardCharsets.UTF_8)));
         return texts;
+    }
+
+    static Map<String, ConfigFile> files(Cluster cluster) {
+        var files = new TreeMap<>(cluster.system().files());
+        files.keySet().removeIf(path -> !ContainerdConfig.isDropIn(path));
+        return files;
+    }
+
+    /** The paths of all that kha may change of the configuration. */
+    static List<String> withMainFile(Seen seen, Cluster cluster) {
+        var paths = new TreeSet<>(DefinedFiles.noted(seen));
+        paths.addAll(files(cluster).keySet());
+        paths.removeIf(path -> !ContainerdConfig.isDropIn(path));
+        return Lists.with(List.copyOf(paths), ContainerdConfig.PATH);
     }
 
     static boolean areImported(TomlText main) {

@@ -77,6 +77,14 @@ public final class ImageMirrors extends NamedStep {
                 : Optional.empty();
     }
 
+    static Decision withoutVersion(Seen seen, String what) {
+        return Decision.refused(
+                seen.host().name(),
+                CONFIGURATION + " has imports or long names of plugins but no `version`, so with " + what
+                        + " in it containerd may not start or may lose settings",
+                "write the file with its version and that version's names of plugins, as `containerd config default` does");
+    }
+
     /** The mirrors of Docker Hub, the only registry for which Docker has some. */
     static List<String> ofDockerHub(Cluster cluster) {
         return cluster.images().mirrors().values().stream()
@@ -138,7 +146,11 @@ public final class ImageMirrors extends NamedStep {
                 ops.add(NeededOps.rewritten(seen, path, merged));
             }
         });
-        if (named.isEmpty() && !RuntimeReady.hasNoConfiguration(seen, cluster)) {
+        var wanted = ContainerdRegistries.underBothNames(named.isEmpty() ? ContainerdRegistries.named(text) : text);
+        if (!wanted.equals(text) && !RuntimeReady.hasNoConfiguration(seen, cluster)) {
+            if (named.isEmpty() && ContainerdRegistries.needsVersion(text)) {
+                return withoutVersion(seen, "mirrors");
+            }
             var other = ContainerdRegistries.otherWay(text);
             if (other.isPresent()) {
                 return Decision.refused(
@@ -151,7 +163,7 @@ public final class ImageMirrors extends NamedStep {
             if (seen.unit(cluster.runtime().unit()).isActive()) {
                 ops.addAll(NeededOps.text(seen, Notes.CONTAINERD_UNREAD, ""));
             }
-            ops.add(NeededOps.rewritten(seen, CONFIGURATION, ContainerdRegistries.named(text)));
+            ops.add(NeededOps.rewritten(seen, CONFIGURATION, wanted));
         }
         return Decision.of("mirrors are missing or differ", ops);
     }

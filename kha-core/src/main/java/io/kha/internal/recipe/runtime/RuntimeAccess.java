@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.LoginFiles;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.util.Lists;
@@ -55,7 +56,7 @@ public record RuntimeAccess(ContainerRuntime runtime, Optional<HttpProxy> proxy,
             reads.add(PasswordFiles.MACHINE);
         }
         if (isContainerd()) {
-            reads.addAll(List.of(CONFIGURATION, Read.file(ContainerdConfig.PATH)));
+            reads.addAll(List.of(CONFIGURATION, Read.file(ContainerdConfig.PATH), BoundDocker.READ));
         }
         return reads;
     }
@@ -64,8 +65,12 @@ public record RuntimeAccess(ContainerRuntime runtime, Optional<HttpProxy> proxy,
         if (!isContainerd() || logins.isEmpty()) {
             return Optional.empty();
         }
+        var text = seen.text(ContainerdConfig.PATH);
+        if (ContainerdRegistries.needsVersion(text) && LoginFiles.without(text).equals(text)) {
+            return Optional.of(ImageMirrors.withoutVersion(seen, "logins"));
+        }
         var twice = logins.keySet().stream()
-                .filter(registry -> LoginFiles.hasOther(seen.text(ContainerdConfig.PATH), registry))
+                .filter(registry -> LoginFiles.hasOther(text, registry))
                 .toList();
         return twice.isEmpty()
                 ? ImageMirrors.notRegular(seen, ContainerdConfig.PATH)

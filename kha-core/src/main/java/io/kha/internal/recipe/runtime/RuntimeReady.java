@@ -156,6 +156,11 @@ public final class RuntimeReady extends NamedStep {
                 && !seen.get(Roles.KUBELET).exists();
     }
 
+    static Op firstConfiguration(Seen seen, Fleet fleet) {
+        var text = ContainerdFile.first(usesSystemdDriver(fleet), seen, fleet);
+        return NeededOps.written(ContainerdConfig.PATH, "0644", Content.of(text));
+    }
+
     /** Whether a new runtime gets the cgroup driver systemd: the definition's driver counts, else the cluster's, else Kubernetes' recommendation. */
     private static boolean usesSystemdDriver(Fleet fleet) {
         return definedDriver(fleet.cluster())
@@ -219,8 +224,7 @@ public final class RuntimeReady extends NamedStep {
         }
         var ops = new ArrayList<Op>();
         if (unconfigured) {
-            var text = ContainerdFile.first(usesSystemdDriver(fleet), seen, fleet);
-            ops.add(NeededOps.written(ContainerdConfig.PATH, "0644", Content.of(text)));
+            ops.add(firstConfiguration(seen, fleet));
         }
         if (!unit.exists() && runtime.engine() == Engine.DOCKER) {
             ops.addAll(NeededOps.text(seen, OLD_CLIENTS, OLDEST_API));

@@ -154,6 +154,15 @@ public final class Defaults {
             var text = HostParts.of(host).units.definition(argv.get(2));
             return text == null ? Program.failed(1, "No files found for " + argv.get(2) + ".\n") : Program.ok(text);
         }
+        if (argv.get(1).equals("show")) {
+            var unit = argv.get(argv.size() - 1);
+            var lines =
+                    Stream.ofNullable(HostParts.of(host).units.definition(unit)).flatMap(String::lines);
+            return Program.ok(
+                    Stream.concat(Stream.of("ActiveState=" + host.unit(unit).active()), lines)
+                            .filter(line -> line.matches("(" + argv.get(3).replace(',', '|') + ")=.*"))
+                            .collect(Collectors.joining("\n", "", "\n")));
+        }
         if (argv.get(1).equals("restart")) {
             HostParts.of(host).units.restart(argv.get(argv.size() - 1), false);
             return Program.ok("");

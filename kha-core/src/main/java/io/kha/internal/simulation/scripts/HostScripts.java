@@ -68,6 +68,7 @@ final class HostScripts implements Program {
                 HostParts.of(host).units.restart("kubelet.service", false);
             }
             case "restart-running" -> restartRunning(host, arguments.get(0));
+            case "keep-containerd" -> {} // the simulated containerd takes every configuration
             case "restart-containerd" -> restartRunning(host, "containerd.service");
             case "images-expected" ->
                 new ImageScripts(host, arguments.get(0)).expect(arguments.subList(1, arguments.size()));

@@ -1,0 +1,10 @@
+# plan: keep a copy of containerd's configuration, to go back to if containerd refuses the new one
+kept=/etc/kha/containerd-before
+[ ! -d $kept ] || exit 0 # an interrupted apply has made it, and may have changed the files since
+rm -rf $kept.new
+mkdir -p /etc/kha
+mkdir -m 700 $kept.new
+for file; do [ ! -e "$file" ] || cp -p --parents "$file" $kept.new; done
+sync -f $kept.new
+mv $kept.new $kept
+sync /etc/kha

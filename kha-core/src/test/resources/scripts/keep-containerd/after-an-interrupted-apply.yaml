@@ -1,0 +1,4 @@
+use: ordinary
+files:
+  /etc/kha/containerd-before/etc/containerd/config.toml: what has worked
+calls: []
