@@ -8,12 +8,16 @@ import io.kha.Report;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Remedies;
 import io.kha.internal.model.NeededTraffic;
+import io.kha.internal.model.NeededTraffic.Need;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.diagnosis.DiskTimes;
 import io.kha.internal.recipe.diagnosis.Link;
 import io.kha.internal.recipe.diagnosis.LinkFaults;
 import io.kha.internal.recipe.diagnosis.Probe;
 import io.kha.internal.recipe.host.Firewall;
+import io.kha.internal.recipe.host.KernelSettings;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -32,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -47,6 +52,9 @@ public final class HostCheckRun {
 
     /** The hosts that have a finding for a command that failed. One is enough. */
     private final Set<Host> untried = new HashSet<>();
+
+    /** Where the ports of {@code system} are followed only up to the interface: a Service or a pod may take them, or the apply opens them in ufw. */
+    private final Set<Host> taking = new HashSet<>();
 
     public HostCheckRun(Engine engine, Cluster cluster) {
         this.engine = engine;
@@ -64,11 +72,16 @@ public final class HostCheckRun {
                 cluster.hosts(),
                 host -> Lists.concat(
                         firewallReads(host),
+                        List.<Read<?>>of(Roles.KUBELET, HostFiles.READ),
                         own.apply(host).stream().map(Probe::mtu).toList(),
                         members.contains(host) ? List.of(Probe.disk(folder)) : List.<Read<?>>of()));
         for (var host : cluster.hosts()) {
             try {
-                firewallReads(host).forEach(fleet.seen(host)::get);
+                var seen = fleet.seen(host);
+                firewallReads(host).forEach(seen::get);
+                if (seen.get(Roles.KUBELET).exists() || KernelSettings.isUfwOn(HostFiles.of(seen))) {
+                    taking.add(host);
+                }
             } catch (UnknownRead e) {
                 unknown(e);
                 continue;
@@ -103,6 +116,8 @@ public final class HostCheckRun {
                 .filter(incoming::containsKey)
                 .filter(host -> willOpen(fleet, host, incoming.getOrDefault(host, List.of())))
                 .toList();
+        BiPredicate<Host, Need> early =
+                (host, need) -> closed.contains(host) || (!need.vital() && taking.contains(host));
         // Listeners have to last through three executions on all hosts, of which only some run at once.
         var life = Duration.ofSeconds(
                 60 + 15L * incoming.size() / engine.connections().parallelism());
@@ -110,7 +125,7 @@ public final class HostCheckRun {
         Map<Host, Map<String, String>> sent;
         Map<Host, Map<String, String>> arrived;
         try {
-            var listening = ask(incoming, (host, its) -> probe.listen(its, life, closed.contains(host)));
+            var listening = ask(incoming, (host, its) -> probe.listen(its, life, need -> early.test(host, need)));
             incoming.keySet().retainAll(listening.keySet());
             links = all.stream()
                     .filter(link -> !untried.contains(link.from()) && !untried.contains(link.to()))
@@ -126,7 +141,12 @@ public final class HostCheckRun {
             var sender = sent.get(link.from());
             var listener = arrived.get(link.to());
             if (sender != null && listener != null) {
-                faults.judge(link, sender, listener, closed.contains(link.to()) || closed.contains(link.from()), mtus);
+                faults.judge(
+                        link,
+                        sender,
+                        listener,
+                        need -> early.test(link.to(), need) || closed.contains(link.from()),
+                        mtus);
             }
         }
         findings.addAll(faults.findings());

@@ -17,12 +17,12 @@ sub bound {
 }
 
 if ($action eq 'listen') {
-    my ($seconds, $where, $peers, @filters) = @rest;
+    my ($seconds, $peers, @filters) = @rest;
     my %peers = map { packed($_) => $_ } split / /, $peers;
     my (@taps, %largest);
     POSIX::close($_) for 3 .. 255;
     for (@filters) {
-        my ($address, $protocol, @code) = split / /;
+        my ($where, $address, $protocol, @code) = split / /;
         my $v6 = $address =~ /:/;
         my $tap = $where eq 'before' ? opened(17, SOCK_DGRAM | $nonblocking, unpack('S', pack('n', $v6 ? 0x86dd : 0x800)))
             : opened(family($address), SOCK_RAW | $nonblocking, $protocol);
@@ -30,7 +30,7 @@ if ($action eq 'listen') {
         setsockopt($tap, SOL_SOCKET, 26, pack('S x![P] P', @code / 4, $code)) or die "no packet filter: $!\n"; # SO_ATTACH_FILTER
         setsockopt($tap, SOL_SOCKET, 33, 1 << 23) or setsockopt($tap, SOL_SOCKET, SO_RCVBUF, 1 << 23); # SO_RCVBUFFORCE
         1 while defined recv($tap, my $unfiltered, 1, 0);
-        push @taps, [$tap, $protocol, $v6];
+        push @taps, [$tap, $where, $protocol, $v6];
     }
     my $server = opened(AF_UNIX, SOCK_STREAM, 0);
     bind($server, $control) and listen($server, 1) or die "cannot listen: $!\n";
@@ -43,7 +43,7 @@ if ($action eq 'listen') {
     until (vec($ready, fileno $server, 1)) {
         select($ready = $all, undef, undef, undef);
         for (@taps) {
-            my ($tap, $protocol, $v6) = @$_;
+            my ($tap, $where, $protocol, $v6) = @$_;
             for (1 .. 10000) {
                 my $from = recv($tap, my $data, 65535, 0) // last;
                 $data = "\0" x 8 . (unpack_sockaddr_in6($from))[1] . "\0" x 16 . $data if $v6 && $where ne 'before';

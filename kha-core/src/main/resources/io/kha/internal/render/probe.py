@@ -13,11 +13,11 @@ def received(tap):
     with contextlib.suppress(BlockingIOError):
         for _ in range(10000): yield tap.recvfrom(65535)
 
-def listen(seconds, where, peers, *filters):
+def listen(seconds, peers, *filters):
     peers = {packed(peer): peer for peer in peers.split()}
     taps, largest, ready = {}, {}, []
     os.closerange(3, 256)
-    for address, protocol, *words in map(str.split, filters):
+    for where, address, protocol, *words in map(str.split, filters):
         v6 = ':' in address
         tap = (socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(0x86dd if v6 else 0x800)) if where == 'before'
                else socket.socket(family(address), socket.SOCK_RAW, int(protocol)))
@@ -27,7 +27,7 @@ def listen(seconds, where, peers, *filters):
         try: tap.setsockopt(socket.SOL_SOCKET, 33, 1 << 23)  # SO_RCVBUFFORCE
         except PermissionError: tap.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 23)
         for _ in received(tap): pass  # these came before the filter
-        taps[tap] = protocol, v6
+        taps[tap] = where, protocol, v6
     server = socket.socket(socket.AF_UNIX)
     server.bind(control)
     server.listen(1)
@@ -37,7 +37,7 @@ def listen(seconds, where, peers, *filters):
     os.closerange(0, 3)
     while server not in ready:
         ready = select.select([server, *taps], [], [])[0]
-        for tap, (protocol, v6) in taps.items():
+        for tap, (where, protocol, v6) in taps.items():
             for data, sender in received(tap):
                 if v6 and where != 'before': data = bytes(8) + packed(sender[0].split('%')[0]) + bytes(16) + data
                 source, port = struct.unpack_from('!8x16s18xH' if v6 else '!12x4s6xH', data)

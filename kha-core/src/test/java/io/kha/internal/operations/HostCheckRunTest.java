@@ -21,10 +21,12 @@ import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.recipe.diagnosis.DiskTimes;
 import io.kha.internal.recipe.diagnosis.Link;
 import io.kha.internal.recipe.diagnosis.LinkFaults;
+import io.kha.internal.recipe.diagnosis.Probe;
 import io.kha.internal.util.Lists;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -166,13 +168,28 @@ class HostCheckRunTest {
                 link,
                 Map.of("10.0.0.4 6/10250", "open"),
                 Map.of("10.0.0.1 6/10250", "60"),
-                false,
+                need -> false,
                 Map.of("10.0.0.1", 1500));
         var found = faults.findings();
         assertEquals(
                 List.of("WARNING network/ports", "WARNING network/mtu"),
                 found.stream().map(each -> each.severity() + " " + each.check()).toList());
         assertTrue(found.get(0).remedy().contains("no Service or pod has taken this port"), found::toString);
+    }
+
+    @Test
+    void aPortOfSystemIsWatchedBeforeTheFirewallUnlessTheClusterNeedsItToo() {
+        var cluster = CLUSTER.with(c -> c.system(s -> s.ports("443/tcp", "10250/tcp")));
+        var links = Link.among(cluster.hosts(), cluster, NeededTraffic.of(cluster)).stream()
+                .filter(each -> each.target().equals("10.0.0.4"))
+                .toList();
+        assertEquals(
+                List.of("after 6", "after 17", "before 6"),
+                new Probe(1)
+                        .listen(links, Duration.ofMinutes(1), need -> !need.vital()).argv().stream()
+                                .filter(word -> word.matches("(before|after) .*"))
+                                .map(word -> word.replaceFirst(" \\S+( \\d+) .*", "$1"))
+                                .toList());
     }
 
     @Test

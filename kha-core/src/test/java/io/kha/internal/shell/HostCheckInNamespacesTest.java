@@ -140,6 +140,25 @@ class HostCheckInNamespacesTest {
     }
 
     @Test
+    void portsOfSystemAreFollowedUpToANodeOrUfw() throws Exception {
+        sh("""
+                mkdir -p w1/etc/kubernetes w2/etc/ufw
+                touch w1/etc/kubernetes/kubelet.conf
+                echo ENABLED=yes >w2/etc/ufw/ufw.conf
+                on w1 iptables -t nat -A PREROUTING -p udp --dport 5000 -j DNAT --to-destination 192.0.2.3:53
+                on w1 iptables -A INPUT -p tcp --dport 443 -j REJECT
+                on w2 iptables -A INPUT -p tcp -m multiport --dports 443,10250 -j DROP
+                on w2 iptables -A INPUT -p udp --dport 5000 -j DROP
+                on m1 iptables -A OUTPUT -p udp -d 192.0.2.3 --dport 5000 -j DROP
+                """);
+        assertEquals(
+                List.of(
+                        "ERROR w2: packets for TCP port 10250 do not get from m1, m2, w1 to w2; the kubelet needs them",
+                        "WARNING w1: packets for UDP port 5000 do not get from m1 to w1; a workload needs them"),
+                check(cluster().with(c -> c.system(s -> s.ports("443/tcp", "5000/udp")))));
+    }
+
+    @Test
     void aFirewallThatKhaOpensIsNoFaultButOneBeforeItIs() throws Exception {
         sh("""
                 for h in m1 m2; do
@@ -173,8 +192,9 @@ class HostCheckInNamespacesTest {
         var links = Link.among(cluster.masters(), cluster, NeededTraffic.of(cluster));
         for (var host : cluster.masters()) {
             var its = links.stream().filter(link -> link.to().equals(host)).toList();
-            var listen = Words.quote(
-                    new Probe(1).listen(its, Duration.ofSeconds(10), false).argv());
+            var listen = Words.quote(new Probe(1)
+                    .listen(its, Duration.ofSeconds(10), need -> false)
+                    .argv());
             sh(Words.quote(login(host)) + " " + Words.quote(List.of(listen)));
             assertFalse(sh("ip netns pids $p-" + host.name()).isEmpty());
         }
@@ -228,6 +248,7 @@ class HostCheckInNamespacesTest {
                 "sh",
                 "-c",
                 "mount -n --bind \"$0/bin\" /usr/local/sbin && mount -n --bind \"$0/run\" /run"
+                        + " && { [ ! -d \"$0/etc\" ] || mount -n -t overlay -o \"lowerdir=$0/etc:/etc\" etc /etc; }"
                         + " && mount -n --bind \"$0/../disk\" /mnt && PATH=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin exec sh -c \"$1\"",
                 folder.resolve(host.name()).toString());
     }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Judges links by what their two ends have seen. Links with the same fault become one finding, for the host that they share. */
 public final class LinkFaults {
@@ -18,8 +19,8 @@ public final class LinkFaults {
     private static final String WHERE =
             ", in the firewalls of the hosts and of the network, such as a cloud's security groups";
 
-    /** The apply opens such a port in ufw, and the listener gets no packet that is passed on to a pod. */
-    private static final String OF_SYSTEM = "if the definition is applied and no Service or pod has taken this port, ";
+    /** The listener gets no packet that the sender, or eBPF as with Cilium, passes on to a pod. */
+    private static final String OF_SYSTEM = "if no Service or pod has taken this port, ";
 
     private static final int NAMED = 8;
 
@@ -35,14 +36,14 @@ public final class LinkFaults {
      *
      * @param sent the sender's answer, as the last word of each line by the words before it
      * @param arrived the same of the listener
-     * @param unopened whether one end has a firewall that kha has yet to open, so that no connection can be expected
+     * @param unopened whether a firewall of one end may rightly keep a need's packets, so that no connection can be expected
      * @param mtus the MTU at each address
      */
     public void judge(
             Link link,
             Map<String, String> sent,
             Map<String, String> arrived,
-            boolean unopened,
+            Predicate<Need> unopened,
             Map<String, Integer> mtus) {
         var over = link.target().equals(link.to().address())
                 ? ""
@@ -53,7 +54,7 @@ public final class LinkFaults {
             var answer = sent.getOrDefault(link.target() + " " + Probe.key(need), "");
             if (size == 0 && !answer.equals("open")) { // a refusal alone may be a firewall's
                 blocked(link, need, "packets for " + need + " do not get", over, "let " + need + " pass");
-            } else if (need.protocol() == NeededTraffic.TCP && answer.isEmpty() && !unopened) {
+            } else if (need.protocol() == NeededTraffic.TCP && answer.isEmpty() && !unopened.test(need)) {
                 blocked(
                         link,
                         need,

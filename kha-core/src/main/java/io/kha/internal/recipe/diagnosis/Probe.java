@@ -10,9 +10,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,16 +59,17 @@ public record Probe(int token) {
     /**
      * Starts a listener at the end of links. It ends when it is {@linkplain #collect asked}, or else after its life.
      *
-     * @param beforeFirewall whether it looks at packets before the host's firewall does, and not after
+     * @param beforeFirewall whether it looks at a need's packets before the host's firewall does, and not after
      */
-    public Read.Command listen(List<Link> links, Duration life, boolean beforeFirewall) {
+    public Read.Command listen(List<Link> links, Duration life, Predicate<Need> beforeFirewall) {
         var peers = links.stream().map(Link::source).collect(Collectors.joining(" "));
-        var filters = links.stream()
-                .flatMap(link -> link.needs().stream().map(need -> filter(link.target(), need.protocol())))
-                .distinct()
-                .toList();
-        var words = List.of("listen", name(), "" + life.toSeconds(), beforeFirewall ? "before" : "after", peers);
-        return call(0, Lists.concat(words, filters));
+        var filters = new LinkedHashMap<String, Boolean>(); // of two needs with one port, the stricter counts
+        links.forEach(link -> link.needs()
+                .forEach(need ->
+                        filters.merge(filter(link.target(), need), beforeFirewall.test(need), Boolean::logicalAnd)));
+        var words = new ArrayList<>(List.of("listen", name(), "" + life.toSeconds(), peers));
+        filters.forEach((filter, before) -> words.add((before ? "before " : "after ") + filter));
+        return call(0, words);
     }
 
     /**
@@ -107,13 +110,15 @@ public record Probe(int token) {
     }
 
     /** An address, a protocol and a program in classic BPF, by which the kernel keeps a busy host's traffic from the listener. */
-    private String filter(String address, int protocol) {
+    private String filter(String address, Need need) {
+        int protocol = need.protocol();
         var bytes = Ip.address(address).orElseThrow().getBytes();
         boolean v6 = bytes.length > 4;
         int body = v6 ? 40 : 20;
         int[][] conditions = { // how to load, from where, a mask, the value
             {LOAD_BYTE, v6 ? 6 : 9, -1, protocol},
             {LOAD_WORD, body - 4, -1, ByteBuffer.wrap(bytes).getInt(bytes.length - 4)},
+            {LOAD_WORD, body, 0xffff, need.port()},
             protocol == NeededTraffic.TCP
                     ? new int[] {LOAD_BYTE, body + 13, 0x12, 0x02} // SYN without ACK
                     : new int[] {LOAD_WORD, body + (protocol == NeededTraffic.UDP ? 16 : 8), -1, token}
