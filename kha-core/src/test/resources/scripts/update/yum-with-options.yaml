@@ -2,5 +2,5 @@ use: yum
 arguments: [yum, --releasever=latest, "--exclude=containerd-2.*"]
 answers:
   yum -y --releasever=latest --exclude=containerd-2.* update: touch /state/updated
-calls: [yum -y --releasever=latest --exclude=containerd-2.* update, modprobe -nq br_netfilter]
+calls: [rpm -qa, yum -y --releasever=latest --exclude=containerd-2.* update, modprobe -nq br_netfilter]
 after: {/state/updated: ''}

@@ -2,7 +2,7 @@ use: yum
 answers:
   modprobe -nq br_netfilter: test -e /state/modules
   yum -y install kernel-modules-extra: touch /state/modules
-calls: [yum -y update, modprobe -nq br_netfilter, yum -y install kernel-modules-extra]
+calls: [rpm -qa, yum -y update, modprobe -nq br_netfilter, yum -y install kernel-modules-extra]
 after: {/state/updated: '', /state/modules: ''}
 again:
-  calls: [yum -y update, modprobe -nq br_netfilter]
+  calls: [rpm -qa, yum -y update, modprobe -nq br_netfilter]

@@ -39,6 +39,9 @@ public final class Notes {
     /** The images that are not known to be on the disk yet. A reset keeps images, and so this note. */
     public static final String IMAGES_ARRIVING = "/var/lib/kha/images-arriving";
 
+    /** The packages that are being installed, on one line, and then those from before. */
+    public static final String INSTALLING = "/var/lib/kha/installing";
+
     /** The images that the host has from the archives. Their pins outlast a reset, and only this note says which are kha's. */
     public static final String PINNED_IMAGES = "/var/lib/kha/pinned-images";
 

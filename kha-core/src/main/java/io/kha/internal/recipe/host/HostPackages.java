@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.AptSource;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.render.TokenIssuer;
 import io.kha.internal.step.NamedStep;
@@ -44,7 +45,7 @@ public final class HostPackages extends NamedStep {
     private static final Read.File KHA_SOURCE = Read.text(Names.APT_SOURCE);
 
     /** Its first line names the packages whose installation was cut off. Their own files make none of them unnecessary. */
-    private static final Read.File INSTALLING = Read.text("/var/lib/kha/installing");
+    private static final Read.File INSTALLING = Read.text(Notes.INSTALLING);
 
     public HostPackages() {
         super(StepId.HOST_PACKAGES, "the distribution's packages are installed");

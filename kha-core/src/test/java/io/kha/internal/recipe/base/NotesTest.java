@@ -40,7 +40,10 @@ class NotesTest {
                         Notes.CONTAINERD_UNREAD,
                         Notes.CONTAINERD_RESTART,
                         Notes.DOCKER_IPC,
-                        // Images stay: the next build must know which may be broken, and which pins are kha's to release.
+                        // Packages stay, also those that a power cut has damaged.
+                        Notes.INSTALLING,
+                        // Images stay: the next build must know which may be broken, and which pins are kha's to
+                        // release.
                         Notes.IMAGES_ARRIVING,
                         Notes.PINNED_IMAGES),
                 left,
