@@ -18,12 +18,15 @@ import io.kha.Pool;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.internal.recipe.NeededPackages;
 import io.kha.internal.render.KubeletState;
+import io.kha.internal.simulation.scripts.RedHatPrograms;
+import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Op;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -145,6 +148,46 @@ class HostsForWorkloadsTest {
         assertEquals("65530", on(FIRST).sysctl(MAPS));
         assertTrue(NeededPackages.byFamily(stored).get("rhel").containsKey("iscsi-initiator-utils"));
         assertFalse(NeededPackages.byFamily(stored).get("rhel").containsKey("open-iscsi"));
+    }
+
+    @Test
+    void aOneshotRunsOnceInEachBoot() {
+        given(Layout.STACKED);
+        on(FIRST)
+                .write(
+                        "/etc/systemd/system/tune.service",
+                        "[Service]\nType=oneshot\nExecStart=/usr/bin/tune\n[Install]\nWantedBy=multi-user.target\n");
+        var runs = new AtomicInteger();
+        fleet.program("tune", (host, argv, input) -> Program.ok("run " + runs.incrementAndGet()));
+        var tuned = cluster.with(c -> c.pools(POOL.system(s -> s.services("tune"))));
+        Converged.to(kha, tuned);
+        assertEquals(1, runs.get());
+        reboot(FIRST);
+        Converged.check(kha, tuned);
+        assertEquals(2, runs.get());
+    }
+
+    @Test
+    void firewalldHasItsRulesWhenItStarts() {
+        given(Layout.STACKED);
+        on(FIRST)
+                .write(
+                        "/etc/systemd/system/firewalld.service",
+                        "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/usr/bin/firewalld\n[Install]\nWantedBy=multi-user.target\n");
+        Stream.of("firewall-cmd", "firewall-offline-cmd")
+                .forEach(name -> on(FIRST).write("/usr/bin/" + name, "0755", "root:root", new byte[0]));
+        RedHatPrograms.register(fleet);
+        var trusted = new StringBuilder();
+        fleet.program("firewalld", (host, argv, input) -> {
+            trusted.append(host.text("/etc/firewalld/zones/trusted.xml"));
+            return Program.ok("");
+        });
+        Converged.to(
+                kha,
+                cluster.with(
+                        c -> c.pools(POOL.system(s -> s.services("firewalld").ports("443/tcp")))));
+        says(trusted, MASTER.address(), SECOND.address(), cluster.network().podSubnet());
+        says(on(FIRST).text("/etc/firewalld/zones/public.xml"), "443");
     }
 
     private Plan plan(UnaryOperator<OperatingSystem> system) {

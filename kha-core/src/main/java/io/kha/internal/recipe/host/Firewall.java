@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -29,13 +30,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Has a running firewalld let in what the cluster needs: everything from the cluster's hosts and pods, and from elsewhere the Kubernetes
+ * Has a firewalld that runs, or will after a boot, let in what the cluster needs: everything from the cluster's hosts and pods, and from elsewhere the Kubernetes
  * API. The pods' network needs the hosts' addresses too, because apiservers call pods on other nodes. If the definition says so, firewalld
  * and ufw are switched off instead.
  */
 public final class Firewall extends NamedStep {
     public static final String FIREWALLD = "firewalld.service";
-    private static final List<String> ALL = List.of(FIREWALLD, "ufw.service");
+    public static final String UFW = "ufw.service";
+    public static final List<String> ALL = List.of(FIREWALLD, UFW);
 
     /** The permanent configuration. What runs is the same: kha changes both, and a reload makes them equal. */
     public static final Read.Command ZONES = Read.command(
@@ -64,18 +66,40 @@ public final class Firewall extends NamedStep {
         if (fleet.cluster().system().isFirewallOff()) {
             return off(seen);
         }
-        if (!seen.unit(FIREWALLD).isActive()) {
-            return Decision.satisfied();
+        var unit = seen.unit(FIREWALLD);
+        if (unit.isActive()) {
+            return Decision.of("firewalld refuses traffic that the cluster needs", opening(seen, fleet));
         }
+        // As a package leaves it that depends on firewalld.
+        return unit.enabled().equals("enabled") && unit.active().equals("inactive")
+                ? Decision.of(
+                        "after a boot, firewalld would refuse traffic that the cluster needs", opening(seen, fleet))
+                : Decision.satisfied();
+    }
+
+    /** Only the step that starts firewalld changes its zones earlier, and that adds all rules. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var opened =
+                unknown.why() == UnknownRead.Why.UNSETTLED && unknown.read().equals(ZONES);
+        return opened ? Decision.satisfied() : super.bound(seen, fleet, unknown);
+    }
+
+    /** Adds the rules that firewalld lacks, whether it runs or not. */
+    public static List<Op> opening(Seen seen, Fleet fleet) {
+        var tools = seen.unit(FIREWALLD).isActive()
+                ? List.of(List.of("firewall-cmd", "-q"), List.of("firewall-cmd", "-q", "--permanent"))
+                : List.of(List.of("firewall-offline-cmd", "-q"));
         var zones = seen.get(ZONES).out();
         var untrusted = sources(fleet);
         untrusted.removeAll(trusted(seen));
-        var ops = new ArrayList<Op>();
-        ops.addAll(added(untrusted.stream().map("--add-source="::concat), "--zone=trusted"));
-        ops.addAll(added(ports(seen.host(), fleet.cluster()).stream()
-                .filter(port -> !isOpen(port, zones))
-                .map(port -> "--add-port=" + port + "/tcp")));
-        return Decision.of("firewalld refuses traffic that the cluster needs", ops);
+        var ops = new ArrayList<>(added(tools, untrusted.stream().map("--add-source="::concat), "--zone=trusted"));
+        ops.addAll(added(
+                tools,
+                ports(seen.host(), fleet.cluster()).stream()
+                        .filter(port -> !isOpen(port, zones))
+                        .map(port -> "--add-port=" + port + "/tcp")));
+        return ops;
     }
 
     /** Whether kha itself opens a host's firewall, or switches it off. */
@@ -165,17 +189,14 @@ public final class Firewall extends NamedStep {
     }
 
     /** Adds what the configuration lacks, to what runs and then for good: after a crash between them both are done again. */
-    private static List<Op> added(Stream<String> options, String... where) {
+    private static List<Op> added(List<List<String>> tools, Stream<String> options, String... where) {
         var missing = options.toList();
         if (missing.isEmpty()) {
             return List.of();
         }
         var ops = new ArrayList<Op>();
-        for (var permanent : List.of(List.<String>of(), List.of("--permanent"))) {
-            var argv = new ArrayList<>(List.of("firewall-cmd", "-q"));
-            argv.addAll(permanent);
-            argv.addAll(List.of(where));
-            argv.addAll(missing);
+        for (var tool : tools) {
+            var argv = Lists.concat(tool, List.of(where), missing);
             ops.add(NeededOps.command(argv, Duration.ofMinutes(1), Map.of(ZONES, Op.Unsettled.UNSETTLED)));
         }
         return ops;

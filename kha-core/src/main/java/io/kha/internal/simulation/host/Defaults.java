@@ -154,6 +154,9 @@ public final class Defaults {
             var text = HostParts.of(host).units.definition(argv.get(2));
             return text == null ? Program.failed(1, "No files found for " + argv.get(2) + ".\n") : Program.ok(text);
         }
+        if (argv.get(1).equals("show") && String.join(" ", argv).contains("InactiveExitTimestampMonotonic")) {
+            return Program.ok(HostParts.of(host).units.shown(argv.get(argv.size() - 1)));
+        }
         if (argv.get(1).equals("show")) {
             var unit = argv.get(argv.size() - 1);
             var lines =

@@ -46,6 +46,16 @@ public final class UnitFile {
         return values.isEmpty() ? "" : values.get(values.size() - 1);
     }
 
+    List<String> targets() {
+        return all("WantedBy").stream().flatMap(line -> words(line).stream()).toList();
+    }
+
+    String shown(boolean started) {
+        return "Type=" + last("Type") + "\nRemainAfterExit="
+                + last("RemainAfterExit").replaceFirst("^(false|0|)$", "no") + "\nInactiveExitTimestampMonotonic="
+                + (started ? 1 : 0) + "\n";
+    }
+
     /** The variables it sets, with those of its environment files read by name. */
     Map<String, String> environment(Function<String, String> file) {
         var variables = new LinkedHashMap<String, String>();

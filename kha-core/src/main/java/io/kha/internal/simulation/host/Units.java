@@ -10,6 +10,7 @@ import io.kha.transport.UnitState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -39,6 +40,7 @@ public final class Units {
     private final Map<String, String> loaded = new HashMap<>();
     private final TreeMap<String, Started> running = new TreeMap<>();
     private final TreeSet<String> failed = new TreeSet<>();
+    private final TreeSet<String> startedSinceBoot = new TreeSet<>();
 
     /** Units that systemd starts again and again, because the check for etcd's data fails. They count as running, without a process. */
     private final Map<String, UnitFile> waiting = new HashMap<>();
@@ -67,6 +69,11 @@ public final class Units {
                 active(name),
                 digest(name),
                 known != null && !known.equals(text == null ? "" : text));
+    }
+
+    /** What {@code systemctl show} says of a unit's type and its last start. Conditions are not simulated. */
+    String shown(String name) {
+        return new UnitFile(Objects.requireNonNullElse(definition(name), "")).shown(startedSinceBoot.contains(name));
     }
 
     public boolean active(String name, Daemon.State state) {
@@ -118,7 +125,7 @@ public final class Units {
 
     public void enable(String name) {
         var text = requireUnmasked(name, definition(name), 1);
-        for (var target : targets(text)) {
+        for (var target : new UnitFile(text).targets()) {
             files.link(ETC + target + ".wants/" + name, where(name));
         }
         reload();
@@ -154,6 +161,7 @@ public final class Units {
         var text = requireUnmasked(name, current == null ? null : loaded.computeIfAbsent(name, n -> current), 5);
         if (!running.containsKey(name)) {
             failed.remove(name);
+            startedSinceBoot.add(name);
             launch(name, new UnitFile(text));
         }
         var process = running.get(name);
@@ -192,6 +200,7 @@ public final class Units {
         List.copyOf(running.keySet()).forEach(this::halt);
         loaded.clear();
         failed.clear();
+        startedSinceBoot.clear();
         left.clear();
     }
 
@@ -304,17 +313,10 @@ public final class Units {
     }
 
     private String enablementNow(String name, String text) {
-        if (targets(text).isEmpty()) {
+        if (new UnitFile(text).targets().isEmpty()) {
             return "static";
         }
         return files.below(ETC).stream().anyMatch(p -> p.endsWith(".wants/" + name)) ? "enabled" : "disabled";
-    }
-
-    private static List<String> targets(String text) {
-        return new UnitFile(text)
-                .all("WantedBy").stream()
-                        .flatMap(t -> List.of(t.split(" +")).stream())
-                        .toList();
     }
 
     private String requireUnmasked(String name, @Nullable String text, int absent) {

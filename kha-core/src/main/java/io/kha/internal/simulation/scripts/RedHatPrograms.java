@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
 import io.kha.internal.simulation.host.Defaults;
+import io.kha.internal.util.Lists;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -16,6 +17,8 @@ public final class RedHatPrograms {
 
     public static void register(SimulatedFleet fleet) {
         fleet.programWhenInstalled("firewall-cmd", RedHatPrograms::firewall);
+        fleet.programWhenInstalled(
+                "firewall-offline-cmd", (host, argv, input) -> firewall(host, Lists.with(argv, "--permanent"), input));
         fleet.programWhenInstalled("setenforce", (host, argv, input) -> {
             host.write("/sys/fs/selinux/enforce", argv.get(1));
             return Program.ok("");

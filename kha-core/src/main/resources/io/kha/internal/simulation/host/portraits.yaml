@@ -143,7 +143,7 @@ parts:
     disk: {size: 35000, free: 33200}
     services: firewalld kdump
     packages: iptables nftables
-    programs: firewall-cmd nft
+    programs: firewall-cmd firewall-offline-cmd nft
     files:
       /etc/fstab: "/dev/mapper/rl-root / xfs defaults 0 0\n/dev/mapper/rl-swap none swap defaults 0 0\n"
       /etc/firewalld/zones/public.xml: "<service name=\"ssh\"/>\n"
