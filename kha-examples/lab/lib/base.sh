@@ -17,6 +17,7 @@ layer_recipe() {
     declare -f make_base; cat "$lab_home"/files/{mounts,kha-lab-mounts.service}
     case $1 in
         base) ;;
+        vm) declare -f make_vm apt_in; echo "$vm_packages" ;;
         debian13) declare -f make_debian13 apt_in runtime_in containerd_config fill_containerd1; cat "$lab_home/files/runc" ;;
         redhat) declare -f apt_in rpm_close fill_redhat redhat_database; echo "${redhat_packages[@]}" "${redhat_lacks[@]}"; redhat_files host provided ;;
         *) declare -f apt_in runtime_in containerd_config "make_$1" "fill_$1"; cat "$lab_home/files/runc" ;;

@@ -24,6 +24,7 @@ prepare() {
     need_layer base
     [ "$(node_layer)" != containerd2 ] || need_part sid containerd
     need_layer "$(node_layer)"
+    [ -z "$lab_vms" ] || { need qemu-system-x86 fdisk; need_layer vm; }
     need_coredns
     kubernetes_prepare
     [ "$family" != redhat ] || { need_distribution; need_docker; need_kubernetes_rpms; }
@@ -34,6 +35,8 @@ cluster_up() {
     local want node nodes
     want=$(printf 'masters=%s workers=%s version=%s runtime=%s family=%s' "$masters" "$workers" "$version" "$runtime" "$family")
     [ "$lab_ip" = 4 ] || want+=" lab_ip=$lab_ip"
+    [ -z "$lab_vms" ] || want+=" lab_vms=$lab_vms"
+    for node in ${lab_vms//,/ }; do need_node "$node"; done
     if is_up && [ "$(cat "$lab_settings")" != "$want" ]; then
         [ "$replace" = yes ] || fail "another lab is up: $(cat "$lab_settings")" "asked for: $want" "To end it and start the new one: --replace. Or give the new one a name: KHA_LAB_NAME=kha-lab2"
         cluster_down

@@ -10,12 +10,25 @@ node_plain=(/var/lib/containerd /var/lib/docker /var/lib/kubelet)
 
 # node_make NODE: its disk with everything that tells it from the others. Nothing if it is there.
 node_make() {
-    local node=$1 folder root type; folder=$(node_folder "$1"); root=$(node_root "$1")
-    node_mount "$node"
+    local folder root; folder=$(node_folder "$1"); root=$(node_root "$1")
+    is_vm "$1" || node_mount "$1"
     [ ! -e "$folder/made" ] || return 0
+    if is_vm "$1"; then vm_make "$1"
+    else
+        node_identity "$1"
+        echo "nameserver $(numbered 1)" >"$root/etc/resolv.conf" # a real CoreDNS does not start without one
+        node_modules "$root"
+        if [ "$family" = redhat ]; then node_redhat "$root"; else node_runtime "$root"; fi
+        disk_flush "$1"
+    fi
+    touch "$folder/made"
+}
+
+# node_identity NODE: its name, address and keys, into its mounted disk.
+node_identity() {
+    local node=$1 root type; root=$(node_root "$1")
     echo "$node" >"$root/etc/hostname"
     printf '127.0.0.1 localhost\n::1 localhost\n%s %s\n' "$(address "$node")" "$node" >"$root/etc/hosts"
-    echo "nameserver $(numbered 1)" >"$root/etc/resolv.conf" # a real CoreDNS does not start without one
     tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
     node_network "$node" >"$root/etc/systemd/network/10-eth0.network"
     for type in ed25519 ecdsa rsa; do
@@ -25,10 +38,6 @@ node_make() {
     node_login "$root" 0 root
     node_login "$root" 1000 home/ops
     node_login "$root" 1001 home/dev
-    node_modules "$root"
-    if [ "$family" = redhat ]; then node_redhat "$root"; else node_runtime "$root"; fi
-    disk_flush "$node"
-    touch "$folder/made"
 }
 
 # node_network NODE: its file for systemd-networkd.
@@ -100,7 +109,7 @@ node_booted() { node_runs "$1" && [ -e "$(node_folder "$1")/booted" ]; }
 
 # node_start NODE: switch it on. Its output goes to console.log.
 node_start() {
-    node_mount "$1"
+    is_vm "$1" || node_mount "$1"
     cgroup_remove "$1"
     unplug "$1"
     (
@@ -111,23 +120,26 @@ node_start() {
     disown
 }
 
-# node_run NODE: from switched on to switched off. A node that restarts ends systemd-nspawn with 133, and is started again.
+# node_run NODE: from switched on to switched off. A node that restarts is started again.
 node_run() {
-    local node=$1 folder plain bind=() status; folder=$(node_folder "$1")
+    while if is_vm "$1"; then vm_run "$1"; else container_run "$1"; fi; do
+        rm -f "$(node_folder "$1")/booted"
+        unplug "$1"
+        plug "$1" &
+    done
+}
+
+# container_run NODE: succeeds if the node restarts, which ends systemd-nspawn with 133.
+container_run() {
+    local node=$1 plain bind=() status=0
     for plain in "${node_plain[@]}"; do bind+=("--bind=$(disk_folder "$node")/plain$plain:$plain"); done
     [ ! -d "/lib/modules/$(uname -r)" ] || bind+=("--bind-ro=/lib/modules/$(uname -r)")
-    while true; do
-        status=0
-        inside systemd-nspawn -q -D "$(node_root "$node")" -M "$lab_name-$node" --hostname="$node" \
-            --register=no --keep-unit --network-veth-extra="$(cable "$node"):eth0" --resolv-conf=off --timezone=off --link-journal=no \
-            --capability=all --system-call-filter=@known --bind=/dev/kmsg "${bind[@]}" --boot \
-            SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 || status=$? # without this, Debian 13 does not boot where the machine has cgroups of version 1
-        disk_flush "$node" # as a kernel does when it is shut down
-        [ $status = 133 ] || exit $status
-        rm -f "$folder/booted"
-        unplug "$node"
-        plug "$node" &
-    done
+    inside systemd-nspawn -q -D "$(node_root "$node")" -M "$lab_name-$node" --hostname="$node" \
+        --register=no --keep-unit --network-veth-extra="$(cable "$node"):eth0" --resolv-conf=off --timezone=off --link-journal=no \
+        --capability=all --system-call-filter=@known --bind=/dev/kmsg "${bind[@]}" --boot \
+        SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 || status=$? # without this, Debian 13 does not boot where the machine has cgroups of version 1
+    disk_flush "$node" # as a kernel does when it is shut down
+    [ $status = 133 ]
 }
 
 # node_reboot NODE: an ordinary restart.
@@ -143,11 +155,12 @@ node_reboot() {
 
 # node_wait NODE: until its SSH server lets the lab in and its container runtime, or its firewall, runs. No fixed sleep: it is asked.
 node_wait() {
-    local began=$SECONDS service=$runtime
+    local began=$SECONDS service=$runtime limit=180 connecting=2
     [ "$family" != redhat ] || service=firewalld
-    until node_ssh "$1" -o ConnectTimeout=2 "systemctl is-active --quiet $service" 2>/dev/null </dev/null; do
+    ! is_vm "$1" || service=multi-user.target limit=900 connecting=30
+    until node_ssh "$1" -o ConnectTimeout=$connecting "systemctl is-active --quiet $service" 2>/dev/null </dev/null; do
         node_runs "$1" || fail "$1 ended while booting" "See $(node_folder "$1")/console.log"
-        [ $((SECONDS - began)) -lt 180 ] || fail "$1 did not come up in 180 s" "See $(node_folder "$1")/console.log and: $0 ssh $1 journalctl -b"
+        [ $((SECONDS - began)) -lt $limit ] || fail "$1 did not come up in $limit s" "See $(node_folder "$1")/console.log and: $0 ssh $1 journalctl -b"
         sleep 0.3
     done
 }
@@ -163,7 +176,7 @@ node_crash() {
     local node
     for node; do cut_node "$node" 2>/dev/null || true; done # one that is off has no cable
     for node; do disk_cut "$node"; done
-    for node; do unplug "$node"; node_unmount "$node"; node_mount "$node"; done
+    for node; do unplug "$node"; node_unmount "$node"; is_vm "$node" || node_mount "$node"; done
 }
 
 node_unmount() { cgroup_kill "$1"; unmount "$(node_root "$1")"; unmount "$(disk_folder "$1")"; }

@@ -12,6 +12,7 @@ lab_gateway=$lab_network.1
 lab_vip_number=80                                      # left free, for keepalived
 lab_network6=fd00:60:                                  # a /64, with the same last numbers: fd00:60::71
 lab_ip=${KHA_LAB_IP:-4}                                # the families of the nodes' addresses, the main one first: 4, 6, 4,6 or 6,4
+lab_vms=${KHA_LAB_VMS:-}                               # the nodes that are virtual machines, with commas between them
 lab_master_base=70                                     # master-1 is .71
 lab_worker_base=80                                     # worker-1 is .81
 lab_apt_port=8000

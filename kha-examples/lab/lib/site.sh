@@ -160,6 +160,7 @@ site_on() {
 lab_strip() {
     local node
     for node in $(all_nodes); do
+        ! is_vm "$node" || continue # it has none, and needs no other runc than a host's
         [ "$family" = redhat ] || node_ssh "$node" 'set -e; systemctl disable --quiet --now containerd
             rm /usr/sbin/runc; dpkg-divert --quiet --local --rename --remove /usr/sbin/runc
             dpkg --purge containerd runc >/dev/null

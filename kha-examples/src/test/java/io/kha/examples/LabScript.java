@@ -41,6 +41,11 @@ final class LabScript {
         run("rust");
     }
 
+    /** Gives a virtual machine SELinux, enforcing, and NetworkManager. */
+    void selinux(String host) {
+        run("selinux", host);
+    }
+
     /** Takes the container runtime off all hosts. */
     void strip() {
         run("strip");
