@@ -4,7 +4,9 @@ started() { systemctl show -p ExecMainStartTimestampMonotonic containerd.service
 first=$(started)
 take_back() {
   local status=$? file
-  if [[ $status != 0 && -d $kept ]]; then
+  rm -rf $kept.new
+  [ -d $kept ] || return 0
+  if [ $status != 0 ]; then
     for file in "${files[@]}"; do
       if [ ! -e "$kept$file" ]; then
         rm -f "$file"
@@ -15,15 +17,18 @@ take_back() {
       fi
     done
     sync -f /etc/containerd
-    if [ "$(started)" != "$first" ]; then
-      systemctl is-active -q containerd.service || journalctl -t containerd -n 3 -o cat --no-pager >&2 || true
-      systemctl reset-failed containerd.service
-      systemctl restart containerd.service
-    fi
-    echo "containerd has its earlier configuration again. Mend the cause, as a rule in system.containerd or a drop-in of system.files, and apply again" >&2
   fi
-  [ ! -d $kept ] || mv $kept $kept.new # half a copy must not count
+  # At once, whole and for good: a later change would go back to what is left of the copy.
+  mv $kept $kept.new
+  sync /etc/kha
   rm -rf $kept.new
+  [ $status != 0 ] || return 0
+  if [ "$(started)" != "$first" ]; then
+    systemctl is-active -q containerd.service || journalctl -t containerd -n 3 -o cat --no-pager >&2 || true
+    systemctl reset-failed containerd.service
+    systemctl restart containerd.service
+  fi
+  echo "containerd has its earlier configuration again. Mend the cause, as a rule in system.containerd or a drop-in of system.files, and apply again" >&2
 }
 trap take_back EXIT
-trap 'exit 1' HUP TERM
+trap 'exit 1' HUP PIPE TERM
