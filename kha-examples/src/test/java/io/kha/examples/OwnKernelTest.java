@@ -76,16 +76,18 @@ class OwnKernelTest {
                 + " | sed 's/^  name: kube-proxy/&-ipvs/; s/mode: nftables/mode: ipvs/' | " + KUBECTL + "create -f -");
         user.types(KUBECTL + "get daemonset kube-proxy -o yaml | sed -E 's/(name|k8s-app): kube-proxy$/&-ipvs/;"
                 + " s|kubernetes.io/os: linux|kubernetes.io/hostname: " + node + "|' > ipvs.yaml");
-        user.types(KUBECTL + "patch daemonset kube-proxy -p"
-                + " '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"node-role.kubernetes.io/control-plane\":\"\"}}}}}'");
+        user.types(
+                KUBECTL + "patch daemonset kube-proxy -p"
+                        + " '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"node-role.kubernetes.io/control-plane\":\"\"}}}}}'");
         user.types(KUBECTL + "rollout status daemonset kube-proxy --timeout=3m");
         user.types(KUBECTL + "create -f ipvs.yaml");
         user.types(KUBECTL + "rollout status daemonset kube-proxy-ipvs --timeout=3m");
         servesBy("ipvs");
         assertTrue(script.ssh(WORKER, "ipvsadm -Ln").contains("10.96.0.10:53"));
         user.types(KUBECTL + "delete daemonset kube-proxy-ipvs");
-        user.types(KUBECTL + "patch daemonset kube-proxy -p"
-                + " '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"node-role.kubernetes.io/control-plane\":null}}}}}'");
+        user.types(
+                KUBECTL + "patch daemonset kube-proxy -p"
+                        + " '{\"spec\":{\"template\":{\"spec\":{\"nodeSelector\":{\"node-role.kubernetes.io/control-plane\":null}}}}}'");
     }
 
     @Test
@@ -123,14 +125,16 @@ class OwnKernelTest {
     }
 
     private void servesBy(String mode) throws IOException, InterruptedException {
-        assertEquals(mode, script.ssh(WORKER, "curl -sS --retry 30 --retry-connrefused --retry-delay 2 127.0.0.1:10249/proxyMode"));
+        var ask = "curl -sS --retry 30 --retry-connrefused --retry-delay 2 127.0.0.1:10249/proxyMode";
+        assertEquals(mode, script.ssh(WORKER, ask));
         user.types("kha verify --deep");
     }
 
     /** The API may still show the node as it was before the boot, so the node has to report the new one first. */
     private void isBack() throws IOException, InterruptedException {
         var boot = script.ssh(WORKER, "cat /proc/sys/kernel/random/boot_id");
-        user.types(KUBECTL + "wait node " + node + " --for=jsonpath={.status.nodeInfo.bootID}=" + boot + " --timeout=5m");
+        user.types(
+                KUBECTL + "wait node " + node + " --for=jsonpath={.status.nodeInfo.bootID}=" + boot + " --timeout=5m");
         user.types("for try in $(seq 30); do kha verify && exit; sleep 10; done; exit 1");
         user.types("kha plan");
         assertEquals("", script.ssh(WORKER, "tail -n +2 /proc/swaps"));

@@ -38,8 +38,10 @@ final class ReadDigests {
     private static final int PARTS = 3;
     private static final int LENGTH = 32;
     private static final int MOST_OTHER_READS = 14;
-    private static final int TRIES =
-            4000; // for each number of them: all choices among 14 reads, and all pairs among 89
+
+    /** For each number of them: all choices among 14 reads, and all pairs among 89. */
+    private static final int TRIES = 4000;
+
     private static final List<String> PASSING = List.of("status", "resourceVersion", "managedFields");
 
     private static final String UNKNOWN = "changed";
