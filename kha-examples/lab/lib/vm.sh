@@ -61,7 +61,7 @@ vm_run() {
 vm_selinux() {
     local root; root=$(node_folder "$1")/disk-at-rest
     is_vm "$1" || fail "$1 is a container, which shares the machine's kernel" "Make it a virtual machine: KHA_LAB_VMS=$1 $0 up --replace"
-    node_ssh "$1" sync
+    ! node_runs "$1" || node_ssh "$1" sync
     node_crash "$1"
     mkdir -p "$root"
     mount -o loop,offset=$vm_root_offset "$(disk_file "$1")" "$root"
@@ -73,9 +73,10 @@ vm_selinux() {
 
 fill_selinux() { # NODE ROOT
     local root=$2
-    mv "$root/etc/resolv.conf" "$root/etc/resolv.link"
+    chroot() { outside chroot "$@"; } # a test calls from the lab's network, which has no way to Debian
+    rm -f "$root/etc/resolv.conf"
     lab_suite=trixie apt_in network-manager selinux-policy-default policycoreutils "$root"
-    mv "$root/etc/resolv.link" "$root/etc/resolv.conf"
+    ln -sf ../run/systemd/resolve/stub-resolv.conf "$root/etc/resolv.conf"
     systemctl --root="$root" mask systemd-networkd.{service,socket} systemd-networkd-wait-online.service
     install -m 600 /dev/stdin "$root/etc/NetworkManager/system-connections/eth0.nmconnection" <<END
 [connection]

@@ -103,14 +103,17 @@ class OwnKernelTest {
 
     @Test
     @Order(6)
-    void joinsAgainWithSelinuxAndNetworkManager() throws IOException, InterruptedException {
+    void joinsAgainWithNetworkManagerOnceSelinuxIsPermissive() throws IOException, InterruptedException {
         script.selinux(WORKER);
         assertEquals("Enforcing", script.ssh(WORKER, "getenforce"));
-        user.types("kha apply");
+        var plan = user.types("kha plan || [ $? = 2 ]");
+        assertTrue(plan.contains("selinuxPermissive"), plan);
+        user.types("echo 'system: {selinuxPermissive: true}' >> cluster.yaml; kha apply");
         servesBy("nftables");
         assertEquals("eth0", script.ssh(WORKER, "nmcli -t -f DEVICE,STATE device | sed -n 's/:connected$//p'"));
         script.reboot(WORKER);
         isBack();
+        assertEquals("Permissive", script.ssh(WORKER, "getenforce"));
     }
 
     /** Only the master needs these of the lab's settings, and the worker's swap is kha's to turn off. */

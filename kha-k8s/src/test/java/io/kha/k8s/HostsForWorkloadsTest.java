@@ -99,6 +99,24 @@ class HostsForWorkloadsTest {
                 .toList();
     }
 
+    @Test
+    void aPlanNamesNewNodesOnWhichDebiansSelinuxStopsTheKubelet() {
+        given(Layout.STACKED);
+        Stream.of(FIRST, SPARE).forEach(host -> on(host).write("/sys/fs/selinux/enforce", "1"));
+        var larger = cluster.with(c -> c.workers(FIRST, SECOND, SPARE));
+        assertEquals(List.of(SPARE.name()), warnedOfSelinux(larger));
+        assertEquals(List.of(), warnedOfSelinux(larger.with(c -> c.system(s -> s.selinuxPermissive()))));
+        on(SPARE).write("/etc/os-release", "ID=rocky\nVERSION_ID=9.6\n");
+        assertEquals(List.of(), warnedOfSelinux(larger));
+    }
+
+    private List<String> warnedOfSelinux(Cluster defined) {
+        return kha.plan(defined).problems().stream()
+                .filter(problem -> problem.remedy().contains("selinuxPermissive"))
+                .map(problem -> problem.where())
+                .toList();
+    }
+
     @SlowAfterFirstCase
     @ParameterizedTest
     @EnumSource(names = {"STACKED", "BINARIES"})

@@ -108,6 +108,7 @@ public enum Remedy {
     CGROUPS_V1(
             ".kubeadm(k -> k.kubelet(Map.of(\"failCgroupV1\", false)).ignorePreflight(\"SystemVerification\"))",
             "`kubeadm: {kubelet: {failCgroupV1: false}, ignorePreflight: [SystemVerification]}`"),
+    SELINUX_PERMISSIVE(".system(s -> s.selinuxPermissive())", "`system: {selinuxPermissive: true}`"),
     IGNORE_PREFLIGHT(".kubeadm(k -> k.ignorePreflight(\"%s\"))", "`kubeadm: {ignorePreflight: [%s]}`"),
     KUBEADM_TIMEOUT(".kubeadm(k -> k.timeout(Duration.ofMinutes(15)))", "`kubeadm: {timeout: 15m}`"),
     EXTRA_VOLUMES(".kubeadm(k -> k.extraVolumes(..))", "`kubeadm.extraVolumes`"),

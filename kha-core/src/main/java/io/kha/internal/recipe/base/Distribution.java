@@ -83,7 +83,7 @@ public record Distribution(List<String> ids, int version) {
         return !isDebian() && ids.stream().anyMatch(RED_HAT::contains);
     }
 
-    private boolean isDebian() {
+    public boolean isDebian() {
         return ids.contains("debian") || ids.contains("ubuntu");
     }
 

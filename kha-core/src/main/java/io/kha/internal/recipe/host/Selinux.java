@@ -1,9 +1,15 @@
 package io.kha.internal.recipe.host;
 
+import io.kha.Problem;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -15,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,7 +31,7 @@ import java.util.stream.Collectors;
  * and raise its limit of open files. keepalived may ask at any port of web servers. If the definition says so, SELinux becomes permissive
  * instead.
  */
-public final class Selinux extends NamedStep {
+public final class Selinux extends NamedStep implements Reviewer {
     /** 1 if SELinux is enforcing, 0 if permissive, and missing if SELinux is off. */
     private static final Read.File ENFORCE = Read.text("/sys/fs/selinux/enforce");
 
@@ -70,6 +77,32 @@ public final class Selinux extends NamedStep {
                 : Balancer.on(seen.host(), fleet.cluster())
                         .map(balancer -> allowed(seen, balancer))
                         .orElseGet(Decision::satisfied);
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.PACKAGES, plan -> confinedKubelets(plan.fleet()));
+    }
+
+    /** No refusal, because a host may have a policy of its user's. */
+    private static List<Problem> confinedKubelets(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var hosts = fleet.answering(Where.nodes(cluster)).stream()
+                .flatMap(host -> Known.orEmpty(() -> Optional.of(fleet.seen(host))
+                                .filter(seen ->
+                                        seen.text(ENFORCE.path()).strip().equals("1")
+                                                && Distribution.of(seen).isDebian()
+                                                && !Roles.isNode(seen)))
+                        .stream())
+                .map(seen -> seen.host().name())
+                .toList();
+        return hosts.isEmpty() || cluster.system().isSelinuxPermissive()
+                ? List.of()
+                : List.of(Problem.warning(
+                        String.join(", ", hosts),
+                        "SELinux is enforcing, and Debian's policy does not let the kubelet write its files, so it cannot start",
+                        "set " + Remedy.SELINUX_PERMISSIVE.in(cluster)
+                                + ", unless you have changed the policy for it"));
     }
 
     private static Decision permissive(Seen seen, String mode) {
