@@ -29,6 +29,7 @@ class OwnKernelTest {
     private final String later = lab.get("KHA_LAB_UPGRADES");
     private final String node = "ip-" + lab.get("LAB_WORKERS").replace('.', '-');
     private Newcomer user;
+    private String definedMode;
 
     @BeforeAll
     void hasBareHosts(@TempDir Path home) throws IOException {
@@ -109,7 +110,7 @@ class OwnKernelTest {
         var plan = user.types("kha plan || [ $? = 2 ]");
         assertTrue(plan.contains("selinuxPermissive"), plan);
         user.types("echo 'system: {selinuxPermissive: true}' >> cluster.yaml; kha apply");
-        servesBy("nftables");
+        servesBy(definedMode);
         assertEquals("eth0", script.ssh(WORKER, "nmcli -t -f DEVICE,STATE device | sed -n 's/:connected$//p'"));
         script.reboot(WORKER);
         isBack();
@@ -118,6 +119,7 @@ class OwnKernelTest {
 
     /** Only the master needs these of the lab's settings, and the worker's swap is kha's to turn off. */
     private void define(String version, String mode) throws IOException {
+        definedMode = mode;
         user.write(
                 "cluster.yaml",
                 user.definition(version)
