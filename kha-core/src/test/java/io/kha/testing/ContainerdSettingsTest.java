@@ -138,6 +138,7 @@ class ContainerdSettingsTest {
         var logins = SMALL.with(c -> c.images(i -> i.login("r.example.org", "kha", Secret.of("the-password"))));
         change(lab, logins);
         var before = file(lab, WORKER);
+        lab.fleet.host(WORKER).write("/usr/bin/nvidia-container-runtime", "a program");
         var runtimes = Map.of("nvidia", "/usr/bin/nvidia-container-runtime", "gvisor", "io.containerd.runsc.v1");
         var gpu = logins.with(c -> c.pools(Pool.named("gpu")
                 .hosts("10.0.0.11")
@@ -153,6 +154,83 @@ class ContainerdSettingsTest {
 
         change(lab, logins);
         assertEquals(before, file(lab, WORKER));
+    }
+
+    private static List<String> said(Lab lab, Cluster wanted, String words) {
+        return new Lab(wanted, lab.fleet)
+                .plan().problems().stream()
+                        .filter(problem -> problem.what().contains(words))
+                        .map(problem -> problem.severity() + " " + problem.where())
+                        .toList();
+    }
+
+    @Test
+    void aMissingProgramIsRefusedForTheDefaultRuntime_andNamedForAnother() {
+        var lab = Lab.built(SMALL);
+        lab.fleet.host(MASTER).write("/usr/bin/crun", "a program");
+        var further = with(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")));
+        var usual = further.with(c -> c.system(s -> s.containerd(d -> d.defaultRuntime("crun"))));
+        var words = "lacks its program /usr/bin/crun";
+        assertEquals(List.of("ERROR " + WORKER), said(lab, usual, words));
+        assertEquals(List.of("WARNING " + WORKER), said(lab, further, words));
+        assertEquals(
+                List.of("WARNING " + WORKER), said(lab, usual.with(c -> c.system(s -> s.packages("crun"))), words));
+        var sent = usual.with(c -> c.system(
+                s -> s.file("/usr/bin/crun", ConfigFile.text("#!/bin/sh\n").mode("0755"))));
+        assertEquals(List.of(), said(lab, sent, words));
+
+        lab.fleet.host(MASTER).write("/usr/bin/containerd-shim-runsc-v1", "a program");
+        var shim =
+                with(d -> d.runtimes(Map.of("gvisor", "io.containerd.runsc.v1")).defaultRuntime("gvisor"));
+        assertEquals(List.of("WARNING " + WORKER), said(lab, shim, "containerd-shim-runsc-v1"));
+    }
+
+    @Test
+    void theLastRuntimeGoesWithAWarning_inEachNodesTurn() {
+        var lab = Lab.built(SMALL);
+        lab.fleet.hosts().forEach(host -> host.write("/usr/bin/crun", "a program"));
+        var crun = with(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")));
+        change(lab, crun);
+        assertEquals(List.of(), said(lab, crun, "the runtime"));
+        assertEquals(List.of("WARNING " + MASTER + ", " + WORKER), said(lab, SMALL, "loses the runtime"));
+        assertTrue(lab.plan().problems().toString().contains("runtime crun, so pods of its RuntimeClass"));
+        assertTrue(lab.plan().diff().contains("keep-containerd"));
+        assertEquals(List.of("runtime/settings-used"), change(lab, SMALL));
+        assertEquals(List.of(), said(lab, SMALL, "the runtime"));
+    }
+
+    @Test
+    void verifyNamesNodesThatLackASetting() {
+        try (var kha = Lab.built(SMALL).kha()) {
+            assertEquals(
+                    List.of("runtime/settings " + MASTER, "runtime/settings " + WORKER),
+                    kha.verify(with(d -> d.defaultRuntime("runc"))).findings().stream()
+                            .map(finding -> finding.check() + " " + finding.host())
+                            .toList());
+        }
+    }
+
+    @Test
+    void theRemedyForAnotherFolderNamesAPoolOnlyIfThereIsOne() {
+        var lab = Lab.built(SMALL);
+        var moved = with(d -> d.root("/data/containerd"))
+                .with(c -> c.pools(Pool.named("gpu").hosts("10.0.0.11")));
+        assertEquals(
+                List.of(MASTER + " false", WORKER + " true"),
+                new Lab(moved, lab.fleet)
+                        .plan().errors().stream()
+                                .map(error ->
+                                        error.where() + " " + error.remedy().contains("pool"))
+                                .toList());
+    }
+
+    @Test
+    void aFileThatIsNotImportedIsNamed() {
+        var lab = Lab.built(SMALL);
+        var path = "/etc/containerd/conf.d/own.conf";
+        var wanted =
+                withDropIn("version = 2\n").with(c -> c.system(s -> s.file(path, ConfigFile.text("version = 2\n"))));
+        assertEquals(List.of("WARNING system.files." + path), said(lab, wanted, "imports only"));
     }
 
     @Test
@@ -269,6 +347,7 @@ class ContainerdSettingsTest {
     @CsvSource({
         "data, a, /a, a, is not the path of a folder",
         "/da\"ta, a, /a, a, is not the path of a folder",
+        "/data/, a, /a, a, ends in a slash",
         "/run/containerd, a, /a, a, cannot keep its data",
         "/data, runc, /a, runc, cannot be the name",
         "/data, a, crun, a, is neither the path",

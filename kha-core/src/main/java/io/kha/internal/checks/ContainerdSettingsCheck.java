@@ -2,6 +2,7 @@ package io.kha.internal.checks;
 
 import io.kha.ContainerdSettings;
 import io.kha.internal.model.Draft;
+import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Engine;
 import java.util.regex.Pattern;
@@ -28,6 +29,12 @@ final class ContainerdSettingsCheck implements Check {
                     draft,
                     findings);
         }
+        draft.system().files().keySet().stream()
+                .filter(path -> path.startsWith(ContainerdConfig.DROP_INS) && !ContainerdConfig.isDropIn(path))
+                .forEach(path -> findings.warning(
+                        "system.files." + Shown.plain(path),
+                        "containerd imports only " + ContainerdConfig.DROP_INS + "*.toml, and so not this file",
+                        "name a drop-in like that, and put other files into another folder"));
     }
 
     private static void settings(String where, ContainerdSettings settings, Draft draft, Findings findings) {
@@ -38,7 +45,9 @@ final class ContainerdSettingsCheck implements Check {
             findings.error(where, "the cluster runs its pods with Docker", "remove these settings, or use containerd");
         }
         settings.root().ifPresent(root -> {
-            if (!PATH.matcher(root).matches()) {
+            if (root.length() > 1 && root.endsWith("/")) {
+                findings.error(where + ".root", Shown.quoted(root) + " ends in a slash", "write the folder without it");
+            } else if (!PATH.matcher(root).matches()) {
                 findings.error(
                         where + ".root",
                         Shown.quoted(root) + " is not the path of a folder",

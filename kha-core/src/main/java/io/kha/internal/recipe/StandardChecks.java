@@ -29,6 +29,7 @@ import io.kha.internal.recipe.node.SigningKeys;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.rotation.RotationCheck;
 import io.kha.internal.recipe.runtime.ContainerdCheck;
+import io.kha.internal.recipe.runtime.ContainerdHolds;
 import io.kha.internal.recipe.settings.DefinedFilesCheck;
 import io.kha.internal.recipe.settings.IssuersCheck;
 import io.kha.internal.recipe.system.SystemHolds;
@@ -56,6 +57,7 @@ public final class StandardChecks {
                 new EndpointReached(),
                 new BridgeCheck(),
                 new ContainerdCheck(),
+                new ContainerdHolds(),
                 new ImagesCheck(),
                 new KubeletCheck(),
                 new UnitsCheck(),

@@ -36,13 +36,12 @@ public final class ContainerdRestarted extends NamedStep implements MaintenanceS
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var cluster = fleet.cluster();
-        var writes = seen.get(Roles.KUBELET).exists() && ContainerdSet.mayBeTakenBack(seen, cluster)
+        var writes = seen.get(Roles.KUBELET).exists() && ContainerdSet.mayBeTakenBack(seen, fleet)
                 ? ContainerdSet.writes(seen, fleet)
                 : List.<Op>of();
         return Decision.of(
                 "containerd runs with its earlier configuration",
-                isDue(seen, writes) ? Lists.concat(writes, ops(seen, cluster, Map.of())) : writes);
+                isDue(seen, writes) ? Lists.concat(writes, ops(seen, fleet, Map.of())) : writes);
     }
 
     static boolean isDue(Seen seen, List<Op> writes) {
@@ -59,10 +58,10 @@ public final class ContainerdRestarted extends NamedStep implements MaintenanceS
                         .attached(Duration.ofMinutes(5), Map.of()));
     }
 
-    static List<Op> ops(Seen seen, Cluster cluster, Map<Read<?>, Object> makes) {
-        var script = ContainerdSet.mayBeTakenBack(seen, cluster)
+    static List<Op> ops(Seen seen, Fleet fleet, Map<Read<?>, Object> makes) {
+        var script = ContainerdSet.mayBeTakenBack(seen, fleet)
                 ? HostScript.of(SCRIPT)
-                        .with(DropIns.withMainFile(seen, cluster))
+                        .with(DropIns.withMainFile(seen, fleet.cluster()))
                         .using(ScriptText.of("containerd-back"))
                 : HostScript.of(SCRIPT);
         return List.of(script.attached(Duration.ofMinutes(5), makes), new Op.Remove(DUE.path()));

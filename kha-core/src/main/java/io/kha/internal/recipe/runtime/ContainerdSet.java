@@ -5,6 +5,7 @@ import io.kha.ContainerdSettings;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Pending;
@@ -15,6 +16,8 @@ import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -28,14 +31,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Writes {@link ContainerdFile}'s settings into a configuration that exists. It comes before containerd is started, so that it can mend one
  * with which containerd fails. A new host's containerd is restarted at once, and a node's by {@link ContainerdRestarted}. That step also
  * writes what may have to be taken back, so that it reaches no node before the one before runs with it.
  */
-public final class ContainerdSet extends NamedStep implements MaintenanceStep {
+public final class ContainerdSet extends NamedStep implements MaintenanceStep, Reviewer {
     private static final String PATH = ContainerdConfig.PATH;
+
+    /** A line that kha has written for a setting of a definition. */
+    private static final Pattern SET =
+            Pattern.compile("(?m)^[ \\t]*(root|default_runtime_name|runtime_type|BinaryName) *=.* # kha\\b");
 
     public ContainerdSet() {
         super(StepId.RUNTIME_SETTINGS, "containerd's configuration has kha's and the definition's settings");
@@ -47,7 +55,20 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return reads(scope.cluster());
+        var reads = new ArrayList<>(reads(scope.cluster()));
+        scope.cluster()
+                .node(scope.host())
+                .system()
+                .containerd()
+                .runtimes()
+                .values()
+                .forEach(runtime -> reads.addAll(FurtherRuntimes.places(runtime)));
+        return reads;
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.FILES_OF_FLAGS, FurtherRuntimes::problems);
     }
 
     static List<Read<?>> reads(Cluster cluster) {
@@ -84,7 +105,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
             return refusal.get();
         }
         if (isNode
-                && mayBeTakenBack(seen, cluster)
+                && mayBeTakenBack(seen, fleet)
                 && seen.unit(ContainerdNeed.SERVICE).isActive()) {
             return Decision.satisfied();
         }
@@ -93,7 +114,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
             // Another folder has other images.
             ops.addAll(ContainerdRestarted.ops(
                     seen,
-                    cluster,
+                    fleet,
                     otherRoot || hasRoot
                             ? Map.of(new Read.Images(Engine.CONTAINERD), Op.Unsettled.UNSETTLED)
                             : Map.of()));
@@ -105,7 +126,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
         return Pending.moveToContainerd(seen, cluster) || RuntimeReady.hasNoConfiguration(seen, cluster);
     }
 
-    private static Optional<TomlText> edited(Seen seen, Fleet fleet) {
+    static Optional<TomlText> edited(Seen seen, Fleet fleet) {
         var now = new TomlText(seen.text(PATH));
         return ContainerdFile.wanted(now.text(), seen, fleet, hasFormat4(now, seen, fleet))
                 .filter(any -> ImageMirrors.notRegular(seen, PATH).isEmpty());
@@ -116,18 +137,24 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
                 || !DropIns.of(cluster).isEmpty();
     }
 
-    /** Whether the definition has a part in the configuration, so that containerd may refuse it. */
-    static boolean mayBeTakenBack(Seen seen, Cluster cluster) {
+    /** Whether this definition or the last one has a part in the configuration, so that containerd may refuse it. */
+    static boolean mayBeTakenBack(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         return isDefined(seen, cluster)
                 || !DropIns.dropped(seen, cluster).isEmpty()
-                || !seen.text(Notes.CONTAINERD_RESTART).isEmpty();
+                || !seen.text(Notes.CONTAINERD_RESTART).isEmpty()
+                || SET.matcher(Settled.unlessPending(() -> seen.text(PATH))
+                                .orElseGet(() -> PlannedFleet.unchanged(fleet)
+                                        .seen(seen.host())
+                                        .text(PATH)))
+                        .find();
     }
 
     /** Writes what differs. Before that, a containerd that runs gets the note of its restart, and a copy of what may be taken back. */
     static List<Op> writes(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         boolean runs = seen.unit(ContainerdNeed.SERVICE).isActive();
-        boolean keeps = runs && mayBeTakenBack(seen, cluster);
+        boolean keeps = runs && mayBeTakenBack(seen, fleet);
         var ops = new ArrayList<>(DefinedFiles.placed(seen, fleet, DropIns.files(cluster)));
         DropIns.dropped(seen, cluster).forEach(path -> ops.add(new Op.Remove(path)));
         if (!getsFirst(seen, cluster)) {
@@ -168,7 +195,8 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep {
                 "containerd has the node's images and containers in " + has + ", and would lose them with the folder "
                         + wanted,
                 "set system.containerd.root to " + has
-                        + " for this host's pool; or let the host join anew: a worker after "
+                        + (fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "")
+                        + "; or let the host join anew: a worker after "
                         + Remedy.RESET_HOSTS.in(fleet) + ", a master after an apply that has it in "
                         + Remedy.LEAVING.in(fleet));
     }

@@ -1,0 +1,89 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.Problem;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.util.Lists;
+import io.kha.step.Seen;
+import io.kha.transport.FileState;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Names runtimes whose programs a host lacks, and those that a plan takes away. containerd itself starts in both cases. */
+final class FurtherRuntimes {
+    private static final Pattern ADDED =
+            Pattern.compile("(?m)\\.runtimes\\.([a-z0-9-]+)].*\\n *runtime_type = \\S+ # kha$");
+
+    private FurtherRuntimes() {}
+
+    /** Where a runtime's program may be. containerd makes a shim's name of the last two words of its type. */
+    static List<Read.File> places(String runtime) {
+        var shim = runtime.replaceFirst(".*\\.([^.]+)\\.([^.]+)$", "/containerd-shim-$1-$2");
+        return runtime.startsWith("/")
+                ? List.of(Read.file(runtime))
+                : Stream.of("/usr/local/bin", "/usr/local/sbin", "/usr/bin", "/usr/sbin", "/opt/containerd/bin")
+                        .map(folder -> Read.file(folder + shim))
+                        .toList();
+    }
+
+    /** Hosts with the same problem share a line. */
+    static List<Problem> problems(Reviewer.Draft plan) {
+        var hosts = new LinkedHashMap<Problem, String>();
+        for (var host : ContainerdSet.hosts(plan.fleet().cluster())) {
+            Known.orElse(() -> problems(plan.fleet().seen(host), plan), List.<Problem>of())
+                    .forEach(problem -> hosts.merge(problem, host.name(), (some, next) -> some + ", " + next));
+        }
+        var all = new ArrayList<Problem>();
+        hosts.forEach((p, names) -> all.add(new Problem(p.severity(), names, p.what(), p.remedy())));
+        return all;
+    }
+
+    private static List<Problem> problems(Seen seen, Reviewer.Draft plan) {
+        var cluster = plan.fleet().cluster();
+        var settings = ContainerdFile.settings(seen, cluster);
+        boolean isNode = seen.get(Roles.KUBELET).exists();
+        var system = cluster.node(seen.host()).system();
+        boolean installs = Lists.concat(
+                        system.packages(),
+                        Distribution.of(seen).isRedHat() ? system.rhelPackages() : system.debianPackages())
+                .stream()
+                .anyMatch(name -> !seen.get(new Read.Package(name)).installed());
+        var all = new ArrayList<Problem>();
+        settings.runtimes().forEach((name, what) -> {
+            if ((!isNode && what.matches(".*/runc|io\\.containerd\\.runc\\.v2")) // these come with containerd
+                    || places(what).stream()
+                            .anyMatch(file -> cluster.system().files().containsKey(file.path())
+                                    || (seen.get(file).exists()
+                                            && seen.get(file).kind() != FileState.Kind.DIRECTORY))) {
+                return;
+            }
+            boolean isDefault = name.equals(settings.defaultRuntime().orElse(""));
+            // A shim may be elsewhere in the PATH of containerd's unit.
+            all.add(new Problem(
+                    isDefault && !installs && what.startsWith("/") ? Problem.Severity.ERROR : Problem.Severity.WARNING,
+                    "hosts",
+                    "the runtime " + name + " lacks its program "
+                            + places(what).get(0).path()
+                            + (installs ? "; unless a package of this plan brings it, " : ", so ")
+                            + (isDefault ? "no new pod starts" : "pods of its RuntimeClass do not start"),
+                    "correct system.containerd.runtimes, or install the program, for example by system.packages"));
+        });
+        ADDED.matcher(isNode ? seen.text(ContainerdConfig.PATH) : "")
+                .results()
+                .map(found -> found.group(1))
+                .filter(name -> !name.equals("runc") && !settings.runtimes().containsKey(name))
+                .distinct()
+                .forEach(name -> all.add(Problem.warning(
+                        "hosts",
+                        "containerd loses the runtime " + name + ", so pods of its RuntimeClass will not start again",
+                        "if pods still need it, keep it in system.containerd.runtimes")));
+        return all;
+    }
+}
