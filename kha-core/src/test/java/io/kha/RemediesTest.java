@@ -35,6 +35,11 @@ class RemediesTest {
             system: {firewallOff: disabled}               => remove the key to get the default, or write true or false
             system: {firewallOff: }                       => write true or false, or remove the key
             system: {firewallOn: true}                    => remove the key; the known keys are packages, debianPackages, rhelPackages, services, modules, sysctl, ports, containerd, repositories, files, update, selinuxPermissive, firewallOff, proxy
+            system: {package: [jq]}                       => write packages
+            system: {package: [jq], packages: [git]}      => merge it into packages, which is there already
+            system: {sysctl: {vm.laptop_mode: true}}      => write vm.laptop_mode: 1
+            system: {sysctl: {vm.laptop_mode: false}}     => write vm.laptop_mode: 0
+            network: {flannel: 10.244.0.0/16, mtu: 1400}  => remove the key: mtu is only for the bridge
             system: {proxy: false}                        => remove the key if you do not want this setting
             system: {proxy: proxy.corp:8080}              => write http://proxy.corp:8080
             system: {proxy: "http://proxy.corp"}          => write http://proxy.corp:PORT with the proxy's port
@@ -83,6 +88,13 @@ class RemediesTest {
                 problems(with("maintenance: {hostUpdate: " + word + "}")).get(0).remedy();
 
         assertTrue(remedy.startsWith("remove the key"), remedy);
+    }
+
+    @Test
+    void aTimeoutOfMinutesIsNamedInMinutes() {
+        assertEquals(
+                "kubeadm cannot wait 600 minutes",
+                problems(with("kubeadm: {timeout: 600m}")).get(0).what());
     }
 
     @Test

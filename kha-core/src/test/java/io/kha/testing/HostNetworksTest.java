@@ -122,6 +122,14 @@ class HostNetworksTest {
     }
 
     @Test
+    void an_mtu_that_is_not_applied_yet_is_named_as_the_definitions() {
+        var built = Lab.built();
+        var smaller = new Lab(
+                built.cluster.with(c -> c.network(Cni.bridge("10.244.0.0/16").mtu(1400))), built.fleet);
+        assertTrue(smaller.findings("network/routes").get(0).contains("1500, but the definition has 1400"));
+    }
+
+    @Test
     void a_running_cluster_gets_the_smallest_mtu_of_its_nodes_unless_the_definition_has_one() {
         var built = Lab.built();
         pods(built, 0);

@@ -30,7 +30,10 @@ final class KubeadmCheck implements Check {
         if (timeout.compareTo(Duration.ofMinutes(5)) < 0 || timeout.compareTo(Duration.ofMinutes(30)) > 0) {
             findings.error(
                     where,
-                    "kubeadm cannot wait " + timeout.toSeconds() + " seconds",
+                    "kubeadm cannot wait "
+                            + (timeout.toMinutes() > 1 && timeout.toSecondsPart() == 0
+                                    ? timeout.toMinutes() + " minutes"
+                                    : timeout.toSeconds() + " seconds"),
                     "give a time from 5 to 30 minutes");
         }
         if (draft.binaries() != null) {

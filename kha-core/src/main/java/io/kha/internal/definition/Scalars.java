@@ -25,6 +25,15 @@ final class Scalars {
             t -> t,
             text -> Optional.empty());
 
+    /** The value of a kernel setting, where a switch is 1 or 0. */
+    static final Codec<String> SYSCTL = new Scalar<>(
+            "a number or a text",
+            TEXT.schema(),
+            (s, r) -> Optional.of(s.text())
+                    .filter(text -> !s.plain() || truth(text).isEmpty()),
+            t -> t,
+            text -> truth(text).map(on -> on ? "1" : "0"));
+
     /** Text that can be {@code true} or {@code false}, such as values of flags. */
     static final Codec<String> FLAG = new Scalar<>(
             "a single value",

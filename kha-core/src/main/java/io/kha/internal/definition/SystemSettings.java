@@ -76,7 +76,7 @@ final class SystemSettings {
                     "sysctl",
                     "{vm.max_map_count: 262144}",
                     "Kernel settings that are set, now and at each boot.",
-                    new MapCodec<>(Scalars.TEXT, name -> name + ": 1"),
+                    new MapCodec<>(Scalars.SYSCTL, name -> name + ": 1"),
                     OperatingSystem::sysctl,
                     OperatingSystem::sysctl)
             .key(

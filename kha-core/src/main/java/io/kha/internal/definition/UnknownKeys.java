@@ -51,7 +51,12 @@ final class UnknownKeys {
                 .filter(remedy -> name.equals("kubeProxy"))
                 .or(() -> Optional.of("add repository, or remove version: a chart on this machine has its own")
                         .filter(remedy -> name.equals("version") && known.contains("chart")))
+                .or(() -> Optional.of("remove the key: mtu is only for the bridge")
+                        .filter(remedy -> name.equals("mtu") && given.where().equals("network")))
                 .or(() -> parent(name, given, context))
+                .or(() -> nearest(name, known)
+                        .filter(key -> near.isEmpty() && distance(name, key) <= 1)
+                        .map(key -> "merge it into " + key + ", which is there already"))
                 .ifPresent(remedies::add);
         context.error(
                 value.position(),

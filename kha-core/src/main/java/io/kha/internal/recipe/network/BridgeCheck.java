@@ -40,7 +40,7 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
         int mtu = BridgeMtu.wanted(fleet).orElse(BridgeMtu.USUAL);
         for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
             var seen = fleet.seen(node);
-            mtu(seen, mtu).ifPresent(findings::add);
+            mtu(seen, mtu, fleet.cluster().network().mtu().isPresent()).ifPresent(findings::add);
             var lost = families.stream()
                     .flatMap(wanted -> routes(seen, wanted, families.size() > 1).stream())
                     .toList();
@@ -57,9 +57,10 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
         return findings;
     }
 
-    private Optional<Finding> mtu(Seen node, int mtu) {
+    private Optional<Finding> mtu(Seen node, int mtu, boolean defined) {
         var name = node.host().name();
-        var lost = ", but the network carries " + mtu + ", so large packets may be lost";
+        var lost = (defined ? ", but the definition has " : ", but the network carries ") + mtu
+                + ", so large packets may be lost";
         return BridgeMtu.configured(node)
                 .filter(has -> has > mtu)
                 .map(has -> warning(name, "pods get an MTU of " + has + lost, "apply a plan"))
