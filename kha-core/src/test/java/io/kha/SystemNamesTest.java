@@ -90,6 +90,26 @@ class SystemNamesTest {
     }
 
     @Test
+    void unitsAndPackagesThatWouldHarmAreRefused() {
+        for (var unit : List.of("reboot.target", "kexec.target", "rescue", "emergency.target", "systemd-poweroff")) {
+            refused(".services[0]", "out of service", s -> s.services(unit));
+        }
+        refused(".packages[0]", "kha chooses", s -> s.packages("runc"));
+        for (var unit : List.of("keepalived", "nginx.service", "etcd")) {
+            var all =
+                    assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.system(s -> s.services(unit))));
+            assertTrue(all.problems().get(0).what().contains("kha runs its own"), all::toString);
+            assertThrows(
+                    InvalidClusterException.class,
+                    () -> PLAIN.with(
+                            c -> c.pools(Pool.named("first").hosts("m1").system(s -> s.services(unit)))));
+            pooled(s -> s.services(unit, "nfs-client.target"));
+        }
+        PLAIN.with(
+                c -> c.endpoint(Endpoint.existing("10.0.0.80", 6443)).system(s -> s.services("keepalived", "nginx")));
+    }
+
+    @Test
     void portsAreReadAsTheyAreWritten() {
         var random = new Random(1);
         for (int i = 0; i < 2000; i++) {

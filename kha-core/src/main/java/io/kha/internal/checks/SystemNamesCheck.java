@@ -1,5 +1,7 @@
 package io.kha.internal.checks;
 
+import io.kha.Endpoint;
+import io.kha.NodeProxy;
 import io.kha.OperatingSystem;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.KernelNeeds;
@@ -17,12 +19,17 @@ final class SystemNamesCheck implements Check {
     /** apt removes a package whose name is followed by a dash. */
     private static final Pattern PACKAGE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.+-]{0,99}[A-Za-z0-9+]");
 
-    private static final Pattern OWN_PACKAGE =
-            Pattern.compile("kube(adm|let|ctl)|containerd(\\.io)?|docker(\\.io|-ce|-engine)?");
+    private static final Pattern OWN_PACKAGE = Pattern.compile(
+            "kube(adm|let|ctl)|containerd(\\.io)?|docker(\\.io|-ce|-engine)?|runc|moby-(engine|containerd|runc)");
     private static final Pattern UNIT =
             Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.:-]{0,99}(@[A-Za-z0-9_:-][A-Za-z0-9_.:-]{0,99})?");
     private static final Pattern OWN_UNIT = Pattern.compile(
-            "(kubelet|containerd|docker|flanneld|kha-.*|kube-(apiserver|controller-manager|scheduler|proxy))(\\.service)?");
+            "(kubelet|containerd|docker|flanneld|kha-.*|kube-(apiserver|controller-manager|scheduler|proxy))(\\.service|\\.socket)?");
+    private static final String POWER =
+            "(soft-)?reboot|poweroff|halt|kexec|exit|suspend|(suspend-then-)?hibernate|hybrid-sleep";
+    private static final Pattern ENDS_HOST = Pattern.compile(
+            "(" + POWER + "|shutdown|final|umount|sleep|ctrl-alt-del|factory-reset|runlevel[016])\\.target|systemd-("
+                    + POWER + ")(\\.service)?|(rescue|emergency)(\\.service|\\.target)?");
     private static final Pattern MODULE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,54}");
 
     /** A slash stands for a dot in the name of an interface. */
@@ -33,11 +40,13 @@ final class SystemNamesCheck implements Check {
 
     @Override
     public void check(Draft draft, Findings findings) {
-        names("system", draft.system(), draft, findings);
+        names("system", draft.system(), true, draft, findings);
         for (int i = 0; i < draft.pools().size(); i++) {
-            var system = draft.pools().get(i).system();
+            var pool = draft.pools().get(i);
+            var system = pool.system();
             var where = "pools[" + i + "].system";
-            names(where, system, draft, findings);
+            var masters = pool.isMasters() || draft.poolHosts().get(i).stream().anyMatch(draft.masters()::contains);
+            names(where, system, masters, draft, findings);
             if (!system.repositories().isEmpty()
                     || !system.files().isEmpty()
                     || system.proxy().isPresent()
@@ -52,7 +61,7 @@ final class SystemNamesCheck implements Check {
         }
     }
 
-    private static void names(String where, OperatingSystem system, Draft draft, Findings findings) {
+    private static void names(String where, OperatingSystem system, boolean masters, Draft draft, Findings findings) {
         var packages = Map.of(
                 "packages",
                 system.packages(),
@@ -86,6 +95,17 @@ final class SystemNamesCheck implements Check {
                         "write a name such as iscsid or fstrim.timer");
             } else if (OWN_UNIT.matcher(name).matches()) {
                 findings.error(place, "kha starts and stops " + name + " itself", "remove the service");
+            } else if (ENDS_HOST.matcher(name).matches()) {
+                findings.error(
+                        place,
+                        "starting " + name + " takes a host out of service, and all hosts would start it at once",
+                        "remove the service");
+            } else if (masters && runsOwn(name, draft)) {
+                findings.error(
+                        place,
+                        "kha runs its own " + name
+                                + " for this cluster, and the package's unit would start a second one beside it",
+                        "remove the service, or name it in a pool of the workers that need it");
             } else if (draft.system().isFirewallOff() && name.matches("(firewalld|ufw)(\\.service)?")) {
                 findings.error(place, "firewallOff switches " + name + " off", "remove one of the two");
             }
@@ -109,6 +129,16 @@ final class SystemNamesCheck implements Check {
         system.sysctl()
                 .forEach(
                         (name, value) -> setting(where + ".sysctl." + Shown.plain(name), name, value, draft, findings));
+    }
+
+    private static boolean runsOwn(String unit, Draft draft) {
+        var vip = draft.effectiveEndpoint().flatMap(Endpoint::vip).isPresent();
+        return switch (unit.replaceFirst("\\.service$", "")) {
+            case "keepalived" -> vip;
+            case "nginx" -> vip || draft.endpoint() instanceof NodeProxy;
+            case "etcd" -> draft.etcd().existing().isEmpty();
+            default -> false;
+        };
     }
 
     private static void each(String where, List<String> names, BiConsumer<String, String> check) {
