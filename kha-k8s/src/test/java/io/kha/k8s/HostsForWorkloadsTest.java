@@ -219,10 +219,43 @@ class HostsForWorkloadsTest {
         says(plan(s -> s.services("iscsi-d")).errors(), "the host has no unit iscsi-d.service");
         var noPackage = kha.apply(plan(s -> s.packages("nfs-comon")));
         says(assertInstanceOf(Outcome.Failed.class, noPackage), "Unable to locate package nfs-comon");
-        var noSetting = kha.apply(plan(s -> s.sysctl(Map.of("vm.most_maps", "1"))));
-        says(assertInstanceOf(Outcome.Failed.class, noSetting), "no setting /proc/sys/vm/most_maps");
+        var mayCome = plan(s -> s.modules("nfs").sysctl(Map.of("fs.nfs.typo", "1")));
+        says(mayCome.problems(), "the kernel does not have fs.nfs.typo yet");
+        says(assertInstanceOf(Outcome.Failed.class, kha.apply(mayCome)), "no setting /proc/sys/fs/nfs/typo");
         Converged.to(kha, cluster);
         assertEquals(List.of(), ownFiles(FIRST));
+    }
+
+    @Test
+    void settingsThatTheKernelDoesNotTakeAreRefusedAtOnce() {
+        given(Layout.STACKED);
+        var range = "net.ipv4.ip_local_port_range";
+        var typos = Map.of("vm.max_map_cont", "1", "fs.inotify.max_user_instance", "1", range, "1024-65000");
+        var wrong = cluster.with(c -> c.pools(POOL.system(s -> s.modules("nfs").sysctl(typos))));
+        for (var said : List.of(kha.plan(wrong).errors(), kha.verify(wrong).findings())) {
+            says(
+                    said,
+                    "no setting vm.max_map_cont",
+                    "no setting fs.inotify.max_user_instance",
+                    "such as 32768 60999, not 1024-65000");
+        }
+        for (var value : List.of("256k", "16MB", "262_144", "010", "1 2")) {
+            says(plan(s -> s.sysctl(Map.of(MAPS, value))).errors(), "such as 65530, not " + value);
+        }
+        says(plan(s -> s.sysctl(Map.of("net.ipv4.conf.cni0.rp_filtr", "0"))).errors(), "no setting");
+    }
+
+    @Test
+    void anInterfaceMayComeLaterAndVerifyNamesWhatWasDropped() {
+        given(Layout.STACKED);
+        var later = "net.ipv4.conf.cni0.rp_filter";
+        var early = cluster.with(c -> c.pools(POOL.system(s -> s.sysctl(Map.of(later, "0", UDP, "45")))));
+        kha.apply(kha.plan(early)).orThrow();
+        says(on(FIRST).text("/etc/sysctl.d/zz-kha-system.conf"), later + " = 0");
+        says(kha.plan(early).problems(), "does not have " + later + " yet");
+        assertEquals(List.of(), kha.verify(early).findings());
+        says(kha.verify(cluster).findings(), "the definition has dropped " + later + ", " + UDP, "no modules");
+        Converged.to(kha, cluster);
     }
 
     /** Applies a definition, and returns the hosts that its plan drains. */

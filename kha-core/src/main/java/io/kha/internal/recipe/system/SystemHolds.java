@@ -1,26 +1,28 @@
 package io.kha.internal.recipe.system;
 
+import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.OperatingSystem;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
+import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code system/holds}: hosts have the definition's packages, modules, kernel settings, services and ports, also after a boot. */
+/** {@code system/holds}: hosts have the definition's packages, modules, kernel settings, services and ports, also after a boot, and none that it has dropped. */
 public final class SystemHolds extends NamedCheck {
     private static final List<Step> STEPS = List.of(
             new SystemPackages(), new SystemModules(), new SystemSysctl(), new SystemServices(), new SystemPorts());
 
     public SystemHolds() {
-        super("system/holds", cluster -> cluster.hosts().stream()
-                .filter(host -> hasAny(cluster.node(host).system()))
-                .toList());
+        super("system/holds", Cluster::hosts);
     }
 
     private static boolean hasAny(OperatingSystem system) {
@@ -35,6 +37,12 @@ public final class SystemHolds extends NamedCheck {
                 .isEmpty();
     }
 
+    private static boolean hadAny(Seen seen) {
+        return SystemSysctl.areMade(seen)
+                || !seen.text(Names.SYSTEM_MODULES).isEmpty()
+                || !seen.text(Notes.PORTS_OPENED).isEmpty();
+    }
+
     @Override
     public List<Read<?>> reads(Scope scope) {
         return STEPS.stream().flatMap(step -> step.reads(scope).stream()).toList();
@@ -44,6 +52,9 @@ public final class SystemHolds extends NamedCheck {
     public List<Finding> findings(Fleet fleet) {
         var findings = new ArrayList<Finding>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
+            if (!hasAny(fleet.cluster().node(host).system()) && !hadAny(fleet.seen(host))) {
+                continue;
+            }
             for (var step : STEPS) {
                 var decision = step.decide(fleet.seen(host), fleet);
                 if (decision instanceof Decision.Change change) {

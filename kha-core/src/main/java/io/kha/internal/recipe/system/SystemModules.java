@@ -73,6 +73,14 @@ public final class SystemModules extends NamedStep {
         return reads;
     }
 
+    static List<String> missing(Seen seen, Cluster cluster) {
+        return wanted(seen.host(), cluster).stream()
+                .filter(module -> !seen.get(loaded(module)).exists())
+                .filter(module -> !seen.get(toLoad(module)).ok()
+                        || !seen.get(toLoad(module)).out().isBlank())
+                .toList();
+    }
+
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var wanted = wanted(seen.host(), fleet.cluster());
@@ -83,11 +91,7 @@ public final class SystemModules extends NamedStep {
         if (blocked.isPresent()) {
             return blocked.get();
         }
-        var missing = wanted.stream()
-                .filter(module -> !seen.get(loaded(module)).exists())
-                .filter(module -> !seen.get(toLoad(module)).ok()
-                        || !seen.get(toLoad(module)).out().isBlank())
-                .toList();
+        var missing = missing(seen, fleet.cluster());
         var unknown = missing.stream()
                 .filter(module -> seen.get(toLoad(module)).exit() == 1)
                 .toList();
@@ -102,7 +106,9 @@ public final class SystemModules extends NamedStep {
         ops.addAll(NeededOps.text(seen, FILE.path(), String.join("\n", wanted) + "\n"));
         return Decision.of(
                 missing.isEmpty()
-                        ? "a boot would not load the definition's modules"
+                        ? (seen.text(FILE.path()).lines().allMatch(wanted::contains)
+                                ? "a boot would not load the definition's modules"
+                                : "a boot would load modules that the definition has dropped")
                         : "modules are not loaded: " + String.join(", ", missing),
                 ops);
     }

@@ -1,10 +1,12 @@
 package io.kha.internal.recipe.system;
 
 import io.kha.Cluster;
+import io.kha.Problem;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KernelNeeds;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -12,6 +14,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.host.SysctlFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
@@ -33,7 +36,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Sets the definition's kernel settings, now and at each boot. Those that it has dropped get the values back that kha found. */
-public final class SystemSysctl extends NamedStep {
+public final class SystemSysctl extends NamedStep implements Reviewer {
     private static final Read.File FILE = Read.text(Names.SYSTEM_SYSCTL);
     private static final Read.File FOUND = Read.text(Notes.SYSCTL_FOUND);
     static final List<Read<?>> UNDO_READS = List.of(FILE, FOUND, Read.file(FILE.path()), Read.file(FOUND.path()));
@@ -61,7 +64,7 @@ public final class SystemSysctl extends NamedStep {
                 .system()
                 .sysctl()
                 .keySet()
-                .forEach(name -> reads.addAll(List.of(new Read.Sysctl(name), HostFiles.READ)));
+                .forEach(name -> reads.addAll(Lists.with(SysctlKernel.reads(name, scope), HostFiles.READ)));
         return reads;
     }
 
@@ -76,9 +79,12 @@ public final class SystemSysctl extends NamedStep {
                         || seen.get(APPARMOR).equals("1"))) {
             wanted.putIfAbsent(APPARMOR.key(), "0");
         }
-        var overridden = wanted.isEmpty() ? Optional.<Decision>empty() : overridden(wanted, seen, fleet.cluster());
-        if (overridden.isPresent()) {
-            return overridden.get();
+        var kernel = SysctlKernel.of(seen, fleet);
+        var refusal = wanted.isEmpty()
+                ? Optional.<Decision>empty()
+                : overridden(wanted, seen, fleet.cluster()).or(kernel::refusal);
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         var found = new TreeMap<String, String>();
         var reasons = new ArrayList<String>();
@@ -86,16 +92,26 @@ public final class SystemSysctl extends NamedStep {
         wanted.forEach((name, value) -> {
             var now = words(seen.get(new Read.Sysctl(name)));
             found.put(name, noted.getOrDefault(name, now));
+            if (kernel.awaitsInterface(name)) {
+                return;
+            }
+            var differs = !SysctlKernel.printed(now).equals(SysctlKernel.printed(value));
             if (name.equals(APPARMOR.key()) && now.equals("1") && value.equals("0")) {
                 reasons.add("with " + name + " = 1, AppArmor keeps a container's processes from signalling each other;"
                         + " containers that run already are mended by their next start");
-            } else if (!now.equals(words(value))) {
+            } else if (differs) {
                 reasons.add(name + " is " + (now.isEmpty() ? "not set" : now) + ", not " + value);
             }
-            if (!now.equals(words(value)) || !noted.containsKey(name)) {
+            if (differs || !noted.containsKey(name)) {
                 changes.add(new Op.Sysctl(name, value));
             }
         });
+        var dropped = noted.keySet().stream()
+                .filter(name -> !wanted.containsKey(name))
+                .toList();
+        if (!dropped.isEmpty()) {
+            reasons.add("the definition has dropped " + String.join(", ", dropped));
+        }
         var ops = new ArrayList<>(givenBack(seen, fleet.cluster(), wanted.keySet()));
         if (!found.equals(noted) && !found.isEmpty()) {
             ops.add(NeededOps.written(
@@ -112,6 +128,37 @@ public final class SystemSysctl extends NamedStep {
                         ? "a boot would not make the definition's kernel settings"
                         : String.join("; ", reasons),
                 ops);
+    }
+
+    @Override
+    public Review review() {
+        return new Review(
+                Topic.PACKAGES,
+                plan -> plan.fleet().answering(plan.fleet().cluster().hosts()).stream()
+                        .flatMap(
+                                host -> Known.orEmpty(() -> lacking(plan.fleet().seen(host), plan.fleet())).stream())
+                        .toList());
+    }
+
+    /** Warns of the settings that the kernel does not have, and that are not refused because they may still come. */
+    private static Optional<Problem> lacking(Seen seen, Fleet fleet) {
+        var names = fleet.cluster().node(seen.host()).system().sysctl().keySet().stream()
+                .filter(name -> !KernelNeeds.of(true).containsKey(name))
+                .filter(SysctlKernel.of(seen, fleet)::lacks)
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Problem.warning(
+                                seen.host().name(),
+                                "the kernel does not have " + names + " yet",
+                                "check the spelling: an interface gets its settings when it appears, and others have to come with the plan's modules or packages"));
+    }
+
+    /** Whether the host has settings from a definition. */
+    static boolean areMade(Seen seen) {
+        return !Set.of(APPARMOR.key()).containsAll(found(seen).keySet());
     }
 
     /** Takes back all settings. */

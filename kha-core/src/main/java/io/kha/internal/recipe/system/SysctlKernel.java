@@ -1,0 +1,115 @@
+package io.kha.internal.recipe.system;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.host.SysctlFiles;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Tells which of the definition's settings and values a host's kernel takes.
+ *
+ * @param now the host without the plan's changes
+ */
+record SysctlKernel(Seen now, Cluster cluster) {
+    /** No module adds settings to these folders. */
+    private static final Pattern BUILT_IN = Pattern.compile("(vm|user|fs(\\.inotify)?|net\\.(core|ipv4))\\.[^.]+");
+
+    /** Lists, masks and texts, which can look like a number. */
+    private static final Pattern NO_NUMBER = Pattern.compile(".*(ports|mask|bitmap|name|pattern)");
+
+    /** The interfaces that a module makes when it is loaded. */
+    private static final Pattern OF_MODULE =
+            Pattern.compile(".*\\.(tunl|sit|gre|gretap|erspan|ip6tnl|ip6gre|ip6?_vti|bond|dummy|ifb)0\\..*");
+
+    private static final Pattern HEX = Pattern.compile("\\b0[xX](\\p{XDigit}+)\\b");
+
+    static SysctlKernel of(Seen seen, Fleet fleet) {
+        return new SysctlKernel(PlannedFleet.unchanged(fleet).seen(seen.host()), fleet.cluster());
+    }
+
+    static List<Read<?>> reads(String name, Scope scope) {
+        return Lists.concat(
+                List.<Read<?>>of(new Read.Sysctl(name), file(name), ofNewInterfaces(name), Roles.KUBELET),
+                OsRelease.READS,
+                new SystemModules().reads(scope),
+                SystemPackages.bringing(scope.host(), scope.cluster()));
+    }
+
+    private static Read.File file(String name) {
+        return Read.file("/proc/sys/" + SysctlFiles.path(name));
+    }
+
+    private static Read.Sysctl ofNewInterfaces(String name) {
+        return new Read.Sysctl(name.replaceFirst("^(net\\.ipv[46]\\.(conf|neigh))\\.(?!all\\.)[^.]+", "$1.default"));
+    }
+
+    /** A setting can also be there and empty, as ip_local_reserved_ports is. */
+    boolean lacks(String name) {
+        return now.get(new Read.Sysctl(name)).isEmpty() && !now.get(file(name)).exists();
+    }
+
+    /** Whether only the setting's interface is missing, and no module brings it. udev makes the settings of sysctl.d when it appears. */
+    boolean awaitsInterface(String name) {
+        return name.startsWith("net.")
+                && lacks(name)
+                && !now.get(ofNewInterfaces(name)).isEmpty()
+                && (!OF_MODULE.matcher(name).matches()
+                        || SystemModules.missing(now, cluster).isEmpty());
+    }
+
+    /** Whether a module, a package or the update of a new host can add the setting before it is made. */
+    private boolean mayGet(String name) {
+        return (cluster.system().updated() && !now.get(Roles.KUBELET).exists())
+                || (!BUILT_IN.matcher(name).matches() && getsModulesOrPackages());
+    }
+
+    private boolean getsModulesOrPackages() {
+        return !SystemModules.missing(now, cluster).isEmpty()
+                || SystemPackages.wanted(now.host(), cluster, Distribution.of(now)).stream()
+                        .anyMatch(name -> !now.get(new Read.Package(name)).installed());
+    }
+
+    /** Names all that an apply would fail at. */
+    Optional<Decision> refusal() {
+        var faults = new ArrayList<String>();
+        new TreeMap<>(cluster.node(now.host()).system().sysctl()).forEach((name, value) -> {
+            var has = printed(now.get(new Read.Sysctl(name)));
+            var numbers = has.replaceAll("-?[0-9]+", "(0|-?[1-9][0-9]*)"); // the kernel takes 010 for 8
+            if (lacks(name) && !awaitsInterface(name) && !mayGet(name)) {
+                faults.add("the kernel has no setting " + name);
+            } else if (has.matches("-?[0-9]+( -?[0-9]+)*")
+                    && !NO_NUMBER.matcher(name).matches()
+                    && !printed(value).equals(has)
+                    && !printed(value).matches(numbers)) {
+                faults.add(name + " takes a value such as " + has + ", not " + value);
+            }
+        });
+        return faults.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Decision.refused(
+                                now.host().name(),
+                                String.join("; ", faults),
+                                "write names and values as `sysctl -a` prints them, without units; if a module has the setting, add it to the definition's modules"));
+    }
+
+    /** A value in the form in which it is compared: the kernel prints decimal numbers, with tabs between them. */
+    static String printed(String value) {
+        return HEX.matcher(value.strip().replaceAll("\\s+", " "))
+                .replaceAll(hex -> new BigInteger(hex.group(1), 16).toString());
+    }
+}
