@@ -45,7 +45,7 @@ vm_make() {
     tar -C "$root" -xf "$root.tar"; rm "$root.tar"
 }
 
-# vm_run NODE: until it restarts or is switched off. What the guest has not written is lost with qemu, so the machine need not flush the file.
+# vm_run NODE: until it is switched off, or succeeds when it restarts. What the guest has not written is lost with qemu, so the machine need not flush the file.
 vm_run() {
     local machine=(-accel 'tcg,thread=multi,tb-size=1024' -cpu qemu64)
     [ ! -w /dev/kvm ] || machine=(-accel kvm -cpu host)
@@ -54,7 +54,8 @@ vm_run() {
         -append 'root=/dev/vda1 ro console=ttyS0 quiet net.ifnames=0 mitigations=off no_timer_check tsc=reliable init_on_alloc=0'" $(cat "$(node_folder "$1")/kernel-options")" \
         -drive "file=$(disk_file "$1"),format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
         -netdev "tap,id=lab,ifname=$(cable "$1"),script=no,downscript=no" \
-        -device "virtio-net-pci,netdev=lab,mac=52:54:00:00:00:$(address "$1" 4 | awk -F. '{ printf "%02x", $4 }'),romfile="
+        -device "virtio-net-pci,netdev=lab,mac=52:54:00:00:00:$(address "$1" 4 | awk -F. '{ printf "%02x", $4 }'),romfile=" || return
+    [[ $(grep -a 'reboot: ' "$(node_folder "$1")/console.log" | tail -n 1) = *Restarting* ]] # qemu ends with 0 in both cases
 }
 
 # vm_selinux NODE: NetworkManager takes its link over, and SELinux is enforced in AppArmor's place, with Debian's policy.
