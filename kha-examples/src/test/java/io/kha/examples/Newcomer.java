@@ -79,9 +79,11 @@ final class Newcomer {
 
     /** The three lines that a definition needs only because it runs in the lab. */
     String labsLines() throws IOException {
-        return "downloads: {mirror: \"%s\", %s}\n".formatted(site("LAB_SITE"), labsBuilds())
-                + labsRegistry()
-                + LABS_KERNEL;
+        return labsMirrors() + LABS_KERNEL;
+    }
+
+    String labsMirrors() throws IOException {
+        return "downloads: {mirror: \"%s\", %s}\n".formatted(site("LAB_SITE"), labsBuilds()) + labsRegistry();
     }
 
     /** The hosts cannot reach the real registries. */

@@ -124,9 +124,9 @@ class OwnKernelTest {
                 "cluster.yaml",
                 user.definition(version)
                         + "mastersRunPods: true\n"
-                        + user.labsLines()
-                                .replace(", Swap, Mem, NumCPU], kubelet: {failSwapOn: false}", "]")
-                                .replace("kubeProxy: {", "kubeProxy: {mode: " + mode + ", "));
+                        + user.labsMirrors()
+                        + "kubeadm: {ignorePreflight: [SystemVerification], kubeProxy: {mode: " + mode
+                        + ", conntrack: {maxPerCore: 0, min: 0}}}\n");
     }
 
     private void servesBy(String mode) throws IOException, InterruptedException {

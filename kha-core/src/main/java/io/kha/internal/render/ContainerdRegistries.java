@@ -21,7 +21,7 @@ public final class ContainerdRegistries {
     private static final String SETTING = "  config_path = \"" + FOLDER + "\"";
     private static final String NOTE = "# Added by kha for the mirrors of registries.";
 
-    private static final String IMAGES = "\"io.containerd.cri.v1.images\"";
+    public static final String IMAGES = "\"io.containerd.cri.v1.images\"";
     private static final Pattern OF_LATER_FORMATS =
             Pattern.compile("(?m)^[ \\t]*(imports\\s*=|\\[.*io\\.containerd\\.(grpc\\.v1\\.cri|cri\\.v1\\.runtime))");
 

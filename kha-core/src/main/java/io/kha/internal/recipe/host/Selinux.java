@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.host;
 
+import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.Distribution;
@@ -21,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -88,13 +88,8 @@ public final class Selinux extends NamedStep implements Reviewer {
     private static List<Problem> confinedKubelets(Fleet fleet) {
         var cluster = fleet.cluster();
         var hosts = fleet.answering(Where.nodes(cluster)).stream()
-                .flatMap(host -> Known.orEmpty(() -> Optional.of(fleet.seen(host))
-                                .filter(seen ->
-                                        seen.text(ENFORCE.path()).strip().equals("1")
-                                                && Distribution.of(seen).isDebian()
-                                                && !Roles.isNode(seen)))
-                        .stream())
-                .map(seen -> seen.host().name())
+                .filter(host -> Known.orElse(() -> wouldConfine(fleet.seen(host)), false))
+                .map(Host::name)
                 .toList();
         return hosts.isEmpty() || cluster.system().isSelinuxPermissive()
                 ? List.of()
@@ -103,6 +98,12 @@ public final class Selinux extends NamedStep implements Reviewer {
                         "SELinux is enforcing, and Debian's policy does not let the kubelet write its files, so it cannot start",
                         "set " + Remedy.SELINUX_PERMISSIVE.in(cluster)
                                 + ", unless you have changed the policy for it"));
+    }
+
+    private static boolean wouldConfine(Seen seen) {
+        return seen.text(ENFORCE.path()).strip().equals("1")
+                && Distribution.of(seen).isDebian()
+                && !Roles.isNode(seen);
     }
 
     private static Decision permissive(Seen seen, String mode) {

@@ -82,7 +82,7 @@ public final class ContainerdFile {
     }
 
     private static TomlText withSandbox(TomlText file, String plugin, Optional<String> sandbox) {
-        boolean pinned = plugin.contains("images");
+        boolean pinned = plugin.equals(ContainerdRegistries.IMAGES);
         var table = "plugins." + plugin + (pinned ? ".pinned_images" : "");
         var key = pinned ? "sandbox" : "sandbox_image";
         return sandbox.filter(any -> file.value(table + "." + key)
