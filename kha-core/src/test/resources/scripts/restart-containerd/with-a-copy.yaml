@@ -8,7 +8,7 @@ files:
   /etc/kha/containerd-before/etc/containerd/config.toml: {text: earlier, mode: '600'}
   /etc/kha/containerd-before/etc/containerd/conf.d/dropped.toml: earlier
 answers:
-  systemctl show -p ExecMainStart*: ls /state
+  systemctl show * ExecMainStart*: echo ActiveState=active; ls /state
 reliable: {'*': 'any failure takes the files back, and the step writes them before the script runs again'}
 calls: [..., systemctl restart containerd.service, ctr plugins ls, ...]
 after:

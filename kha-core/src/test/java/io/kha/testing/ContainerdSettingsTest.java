@@ -265,6 +265,19 @@ class ContainerdSettingsTest {
     }
 
     @Test
+    void aNodeThatHasBootedWithRefusedFilesTakesThemBackBeforeContainerdIsNeeded() {
+        var lab = new Lab(withDropIn("version = 2\n"), Lab.built(SMALL).fleet);
+        lab.fleet.failAt(ContainerdSettingsTest::restarts, Fault.exit(137, "cut off"));
+        assertTrue(lab.apply() instanceof Outcome.Failed);
+        lab.fleet.host(MASTER).stop("containerd.service");
+        var first = lab.plan().steps().get(0);
+        assertEquals("runtime/settings " + MASTER, first.id() + " " + first.host());
+        assertTrue(first.ops().toString().contains("restart-containerd"), first.ops()::toString);
+        lab.apply().orThrow();
+        assertTrue(lab.plan().steps().isEmpty());
+    }
+
+    @Test
     void aNewHostsRunningContainerdGetsItsFirstFileWhereItCanBeTakenBack() {
         var lab = new Lab(withDropIn("version = 2\n"));
         lab.fleet.host(WORKER).install("containerd", "*");

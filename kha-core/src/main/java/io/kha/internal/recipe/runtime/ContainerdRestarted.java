@@ -49,6 +49,10 @@ public final class ContainerdRestarted extends NamedStep implements MaintenanceS
                 || (!writes.isEmpty() && seen.unit(ContainerdNeed.SERVICE).isActive());
     }
 
+    static boolean hasCopy(Seen seen) {
+        return !seen.text(DUE.path()).isEmpty();
+    }
+
     /** The note's text makes a later apply use and remove the copy, whatever its definition. */
     static List<Op> kept(Seen seen, Cluster cluster) {
         return Lists.with(

@@ -110,12 +110,14 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
             return Decision.satisfied();
         }
         var ops = new ArrayList<>(writes(seen, fleet));
-        if (!isNode && ContainerdRestarted.isDue(seen, ops)) {
+        // A node that has booted with files that containerd refuses cannot wait for its turn: the next step needs
+        // containerd.
+        if (isNode ? ContainerdRestarted.hasCopy(seen) : ContainerdRestarted.isDue(seen, ops)) {
             // Another folder has other images.
             ops.addAll(ContainerdRestarted.ops(
                     seen,
                     fleet,
-                    otherRoot || hasRoot
+                    !isNode && (otherRoot || hasRoot)
                             ? Map.of(new Read.Images(Engine.CONTAINERD), Op.Unsettled.UNSETTLED)
                             : Map.of()));
         }
@@ -142,7 +144,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
         var cluster = fleet.cluster();
         return isDefined(seen, cluster)
                 || !DropIns.dropped(seen, cluster).isEmpty()
-                || !seen.text(Notes.CONTAINERD_RESTART).isEmpty()
+                || ContainerdRestarted.hasCopy(seen)
                 || SET.matcher(Settled.unlessPending(() -> seen.text(PATH))
                                 .orElseGet(() -> PlannedFleet.unchanged(fleet)
                                         .seen(seen.host())

@@ -1,6 +1,6 @@
 # For restart-containerd. If it fails, the files in its arguments become what keep-containerd has found.
 kept=/etc/kha/containerd-before files=("${@:2}")
-started() { systemctl show -p ExecMainStartTimestampMonotonic containerd.service; }
+started() { systemctl show -p ActiveState -p ExecMainStartTimestampMonotonic containerd.service; }
 first=$(started)
 take_back() {
   local status=$? file
@@ -23,7 +23,7 @@ take_back() {
   sync /etc/kha
   rm -rf $kept.new
   [ $status != 0 ] || return 0
-  if [ "$(started)" != "$first" ]; then
+  if [[ $(started) != "$first" || $first != *ActiveState=active* ]]; then
     systemctl is-active -q containerd.service || journalctl -t containerd -n 3 -o cat --no-pager >&2 || true
     systemctl reset-failed containerd.service
     systemctl restart containerd.service

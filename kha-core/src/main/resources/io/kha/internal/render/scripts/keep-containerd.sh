@@ -4,7 +4,8 @@ kept=/etc/kha/containerd-before
 rm -rf $kept.new
 mkdir -p /etc/kha
 mkdir -m 700 $kept.new
-for file; do [ ! -e "$file" ] || cp -p --parents "$file" $kept.new; done
+# All drop-ins: the apply after an interrupted one may name more.
+for file in "$@" /etc/containerd/conf.d/*.toml; do [ ! -e "$file" ] || cp -p --parents "$file" $kept.new; done
 sync -f $kept.new
 mv $kept.new $kept
 sync /etc/kha

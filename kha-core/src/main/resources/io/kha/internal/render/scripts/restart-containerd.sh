@@ -1,8 +1,9 @@
 # plan: restart containerd if it runs and takes its configuration; containers run on
 state=$(systemctl show -p ActiveState -p KillMode -p NeedDaemonReload containerd.service)
-[[ $state = *ActiveState=active* ]] || exit 0
-said=$(containerd config dump 2>&1 >/dev/null) || fail "containerd runs on as it was, because it refuses its configuration: $said"
-if [[ $state != *KillMode=process* ]]; then
+# With a copy it ran before, and a boot has given it the new files.
+[[ $state = *ActiveState=active* || -d ${kept:-} ]] || exit 0
+said=$(containerd config dump 2>&1 >/dev/null) || fail "containerd refuses its configuration, so kha did not restart it with that: $said"
+if [[ $state = *ActiveState=active* && $state != *KillMode=process* ]]; then
   tasks=$(ctr -n k8s.io tasks ls -q)
   [ -z "$tasks" ] || fail "containerd runs on as it was, because its unit would end the pods with it: give the unit KillMode=process"
 fi
