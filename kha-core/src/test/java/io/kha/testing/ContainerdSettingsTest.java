@@ -192,7 +192,7 @@ class ContainerdSettingsTest {
         var crun = with(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")));
         change(lab, crun);
         assertEquals(List.of(), said(lab, crun, "the runtime"));
-        assertEquals(List.of("WARNING " + MASTER + ", " + WORKER), said(lab, SMALL, "loses the runtime"));
+        assertEquals(List.of("WARNING " + MASTER, "WARNING " + WORKER), said(lab, SMALL, "loses the runtime"));
         assertTrue(lab.plan().problems().toString().contains("runtime crun, so pods of its RuntimeClass"));
         assertTrue(lab.plan().diff().contains("keep-containerd"));
         assertEquals(List.of("runtime/settings-used"), change(lab, SMALL));

@@ -17,12 +17,20 @@ import io.kha.PlannedStep;
 import io.kha.Pool;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.internal.recipe.NeededPackages;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.simulation.scripts.RedHatPrograms;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.step.UnknownRead;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -243,6 +251,56 @@ class HostsForWorkloadsTest {
             says(plan(s -> s.sysctl(Map.of(MAPS, value))).errors(), "such as 65530, not " + value);
         }
         says(plan(s -> s.sysctl(Map.of("net.ipv4.conf.cni0.rp_filtr", "0"))).errors(), "no setting");
+    }
+
+    @Test
+    void anUpdateBringsNoSettingBecauseTheSameKernelRunsOn() {
+        given(Layout.STACKED);
+        var wrong = cluster.with(
+                c -> c.workers(FIRST, SECOND, SPARE).system(s -> s.update().sysctl(Map.of("vm.max_map_cont", "1"))));
+        says(kha.plan(wrong).errors(), SPARE.name() + ": the kernel has no setting vm.max_map_cont");
+    }
+
+    /** Needs an answer that system/modules changes, so an apply loads the modules before it decides on later steps. */
+    private static final class AfterModules implements Step {
+        private static final Read.File FILE = Read.secret(Names.SYSTEM_MODULES);
+
+        @Override
+        public String id() {
+            return "own/after-modules";
+        }
+
+        @Override
+        public String title() {
+            return "the modules are known";
+        }
+
+        @Override
+        public List<Read<?>> reads(Scope scope) {
+            return List.of(FILE);
+        }
+
+        @Override
+        public Decision decide(Seen seen, Fleet fleet) {
+            assertTrue(seen.get(FILE).exists());
+            return Decision.satisfied();
+        }
+
+        @Override
+        public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+            return Decision.satisfied();
+        }
+    }
+
+    @Test
+    void anApplyTakesASettingWhoseModuleItHasJustLoaded() {
+        given(Layout.STACKED);
+        var recipe = kha.recipe().after("system/modules", new AfterModules(), c -> List.of(FIRST));
+        try (var own = Kha.over(fleet, o -> o.executor(Runnable::run).recipe(recipe))) {
+            own.apply(own.plan(cluster.with(c -> c.pools(POOL.system(s -> s.sysctl(Map.of(UDP, "45")))))))
+                    .orThrow();
+        }
+        assertEquals("45", on(FIRST).sysctl(UDP));
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.kha.step.Seen;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,16 +32,11 @@ final class FurtherRuntimes {
                         .toList();
     }
 
-    /** Hosts with the same problem share a line. */
     static List<Problem> problems(Reviewer.Draft plan) {
-        var hosts = new LinkedHashMap<Problem, String>();
-        for (var host : ContainerdSet.hosts(plan.fleet().cluster())) {
-            Known.orElse(() -> problems(plan.fleet().seen(host), plan), List.<Problem>of())
-                    .forEach(problem -> hosts.merge(problem, host.name(), (some, next) -> some + ", " + next));
-        }
-        var all = new ArrayList<Problem>();
-        hosts.forEach((p, names) -> all.add(new Problem(p.severity(), names, p.what(), p.remedy())));
-        return all;
+        return ContainerdSet.hosts(plan.fleet().cluster()).stream()
+                .flatMap(host ->
+                        Known.orElse(() -> problems(plan.fleet().seen(host), plan), List.<Problem>of()).stream())
+                .toList();
     }
 
     private static List<Problem> problems(Seen seen, Reviewer.Draft plan) {
@@ -68,7 +62,7 @@ final class FurtherRuntimes {
             // A shim may be elsewhere in the PATH of containerd's unit.
             all.add(new Problem(
                     isDefault && !installs && what.startsWith("/") ? Problem.Severity.ERROR : Problem.Severity.WARNING,
-                    "hosts",
+                    seen.host().name(),
                     "the runtime " + name + " lacks its program "
                             + places(what).get(0).path()
                             + (installs ? "; unless a package of this plan brings it, " : ", so ")
@@ -81,7 +75,7 @@ final class FurtherRuntimes {
                 .filter(name -> !name.equals("runc") && !settings.runtimes().containsKey(name))
                 .distinct()
                 .forEach(name -> all.add(Problem.warning(
-                        "hosts",
+                        seen.host().name(),
                         "containerd loses the runtime " + name + ", so pods of its RuntimeClass will not start again",
                         "if pods still need it, keep it in system.containerd.runtimes")));
         return all;

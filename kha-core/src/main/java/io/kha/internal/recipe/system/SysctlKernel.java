@@ -1,13 +1,13 @@
 package io.kha.internal.recipe.system;
 
 import io.kha.Cluster;
+import io.kha.Problem;
+import io.kha.internal.model.KernelNeeds;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.host.SysctlFiles;
-import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -43,7 +43,7 @@ record SysctlKernel(Seen now, Cluster cluster) {
 
     static List<Read<?>> reads(String name, Scope scope) {
         return Lists.concat(
-                List.<Read<?>>of(new Read.Sysctl(name), file(name), ofNewInterfaces(name), Roles.KUBELET),
+                List.<Read<?>>of(new Read.Sysctl(name), file(name), ofNewInterfaces(name)),
                 OsRelease.READS,
                 new SystemModules().reads(scope),
                 SystemPackages.bringing(scope.host(), scope.cluster()));
@@ -58,7 +58,7 @@ record SysctlKernel(Seen now, Cluster cluster) {
     }
 
     /** A setting can also be there and empty, as ip_local_reserved_ports is. */
-    boolean lacks(String name) {
+    private boolean lacks(String name) {
         return now.get(new Read.Sysctl(name)).isEmpty() && !now.get(file(name)).exists();
     }
 
@@ -71,20 +71,17 @@ record SysctlKernel(Seen now, Cluster cluster) {
                         || SystemModules.missing(now, cluster).isEmpty());
     }
 
-    /** Whether a module, a package or the update of a new host can add the setting before it is made. */
+    /** Whether a module or a package can add the setting before it is made. An update cannot: the same kernel runs on. */
     private boolean mayGet(String name) {
-        return (cluster.system().updated() && !now.get(Roles.KUBELET).exists())
-                || (!BUILT_IN.matcher(name).matches() && getsModulesOrPackages());
+        return !BUILT_IN.matcher(name).matches()
+                && (!SystemModules.missing(now, cluster).isEmpty()
+                        || SystemPackages.wanted(now.host(), cluster, Distribution.of(now)).stream()
+                                .anyMatch(
+                                        each -> !now.get(new Read.Package(each)).installed()));
     }
 
-    private boolean getsModulesOrPackages() {
-        return !SystemModules.missing(now, cluster).isEmpty()
-                || SystemPackages.wanted(now.host(), cluster, Distribution.of(now)).stream()
-                        .anyMatch(name -> !now.get(new Read.Package(name)).installed());
-    }
-
-    /** Names all that an apply would fail at. */
-    Optional<Decision> refusal() {
+    /** Names all that an apply would fail at. Not for a step's decision: in an apply, the settings may have been read before their module came. */
+    Optional<Problem> refusal() {
         var faults = new ArrayList<String>();
         new TreeMap<>(cluster.node(now.host()).system().sysctl()).forEach((name, value) -> {
             var has = printed(now.get(new Read.Sysctl(name)));
@@ -101,10 +98,25 @@ record SysctlKernel(Seen now, Cluster cluster) {
         return faults.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        Decision.refused(
+                        Problem.error(
                                 now.host().name(),
                                 String.join("; ", faults),
                                 "write names and values as `sysctl -a` prints them, without units; if a module has the setting, add it to the definition's modules"));
+    }
+
+    /** Warns of the settings that the kernel does not have, and that may still come. */
+    Optional<Problem> warning() {
+        var names = cluster.node(now.host()).system().sysctl().keySet().stream()
+                .filter(name -> !KernelNeeds.of(true).containsKey(name) && lacks(name))
+                .sorted()
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Problem.warning(
+                                now.host().name(),
+                                "the kernel does not have " + String.join(", ", names) + " yet",
+                                "check the spelling: an interface gets its settings when it appears, and others have to come with the plan's modules or packages"));
     }
 
     /** A value in the form in which it is compared: the kernel prints decimal numbers, with tabs between them. */

@@ -55,9 +55,13 @@ public final class SystemHolds extends NamedCheck {
             if (!hasAny(fleet.cluster().node(host).system()) && !hadAny(fleet.seen(host))) {
                 continue;
             }
+            var fault = SysctlKernel.of(fleet.seen(host), fleet).refusal();
             for (var step : STEPS) {
                 var decision = step.decide(fleet.seen(host), fleet);
-                if (decision instanceof Decision.Change change) {
+                if (step instanceof SystemSysctl && fault.isPresent()) {
+                    findings.add(
+                            error(host.name(), fault.get().what(), fault.get().remedy()));
+                } else if (decision instanceof Decision.Change change) {
                     findings.add(error(host.name(), change.reason(), "apply the cluster"));
                 } else if (decision instanceof Decision.Refused refused) {
                     findings.add(error(host.name(), refused.what(), refused.remedy()));

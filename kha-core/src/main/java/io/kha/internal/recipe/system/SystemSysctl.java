@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.system;
 
 import io.kha.Cluster;
-import io.kha.Problem;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KernelNeeds;
 import io.kha.internal.recipe.base.HostFiles;
@@ -79,10 +78,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
                         || seen.get(APPARMOR).equals("1"))) {
             wanted.putIfAbsent(APPARMOR.key(), "0");
         }
-        var kernel = SysctlKernel.of(seen, fleet);
-        var refusal = wanted.isEmpty()
-                ? Optional.<Decision>empty()
-                : overridden(wanted, seen, fleet.cluster()).or(kernel::refusal);
+        var refusal = wanted.isEmpty() ? Optional.<Decision>empty() : overridden(wanted, seen, fleet.cluster());
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -92,7 +88,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
         wanted.forEach((name, value) -> {
             var now = words(seen.get(new Read.Sysctl(name)));
             found.put(name, noted.getOrDefault(name, now));
-            if (kernel.awaitsInterface(name)) {
+            if (SysctlKernel.of(seen, fleet).awaitsInterface(name)) {
                 return;
             }
             var differs = !SysctlKernel.printed(now).equals(SysctlKernel.printed(value));
@@ -133,27 +129,11 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
     @Override
     public Review review() {
         return new Review(
-                Topic.PACKAGES,
+                Topic.FILES_OF_FLAGS,
                 plan -> plan.fleet().answering(plan.fleet().cluster().hosts()).stream()
-                        .flatMap(
-                                host -> Known.orEmpty(() -> lacking(plan.fleet().seen(host), plan.fleet())).stream())
+                        .map(host -> SysctlKernel.of(plan.fleet().seen(host), plan.fleet()))
+                        .flatMap(kernel -> Known.orEmpty(() -> kernel.refusal().or(kernel::warning)).stream())
                         .toList());
-    }
-
-    /** Warns of the settings that the kernel does not have, and that are not refused because they may still come. */
-    private static Optional<Problem> lacking(Seen seen, Fleet fleet) {
-        var names = fleet.cluster().node(seen.host()).system().sysctl().keySet().stream()
-                .filter(name -> !KernelNeeds.of(true).containsKey(name))
-                .filter(SysctlKernel.of(seen, fleet)::lacks)
-                .sorted()
-                .collect(Collectors.joining(", "));
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        Problem.warning(
-                                seen.host().name(),
-                                "the kernel does not have " + names + " yet",
-                                "check the spelling: an interface gets its settings when it appears, and others have to come with the plan's modules or packages"));
     }
 
     /** Whether the host has settings from a definition. */
