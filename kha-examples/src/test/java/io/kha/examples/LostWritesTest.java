@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Power cuts that lose what was not synced, on one host or on all, at seeded moments. Each round of {@code KHA_LAB_ROUNDS} has seven: in a
- * bring-up, a join, an upgrade, each stage of a rotation, and a restore. {@code KHA_LAB_SEED} repeats the choices of a run.
+ * bring-up, a join, an upgrade, each stage of a rotation, and a restore. Each of {@code KHA_LAB_BUILDS} has only the first two, in which
+ * other programs write the most. {@code KHA_LAB_SEED} repeats the choices of a run.
  */
 @Tag("proof")
 @Tag("kept")
@@ -50,25 +51,32 @@ class LostWritesTest extends OnTheLab {
             script.site("on");
         }
         int rounds = Integer.parseInt(lab.env().getOrDefault("KHA_LAB_ROUNDS", "1"));
-        for (int round = 0; round < rounds; round++) {
+        int builds = Integer.parseInt(lab.env().getOrDefault("KHA_LAB_BUILDS", "0"));
+        for (int round = 0; round < rounds + builds; round++) {
             if (round > 0) {
                 cluster.hosts().forEach(host -> script.wipe(host.name()));
                 kha.close();
                 kha = Kha.over(lab.ssh());
             }
-            live(Backup.at(file("backup-" + round)).encrypted(Secret.of("a passphrase for one test")));
+            writes = new ConfirmedWrites(lab.ssh());
+            build();
+            if (round < rounds) {
+                keep(Backup.at(file("backup-" + round)).encrypted(Secret.of("a passphrase for one test")));
+            }
         }
     }
 
-    private void live(Backup backup) throws ApiException {
-        writes = new ConfirmedWrites(lab.ssh());
+    private void build() throws ApiException {
         var whole = defined(lab);
         var first = whole.with(c -> c.masters(whole.masters().subList(0, 1))
                 .workers(List.<Host>of())
                 .mastersRunPods(true));
-        var newer = defined(next);
         cut("the bring-up", first, () -> kha.plan(first), true);
         cut("the join", whole, () -> kha.plan(whole), true);
+    }
+
+    private void keep(Backup backup) throws ApiException {
+        var newer = defined(next);
         cut("the upgrade", newer, () -> kha.plan(newer), true);
         for (var stage : Rotation.values()) {
             cut("the stage " + stage, newer, () -> kha.rotate(newer, stage, Rotation.Key.values()), true);

@@ -1,9 +1,13 @@
 package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
+import io.kha.ConfigFile;
+import io.kha.Event;
+import io.kha.Outcome;
 import io.kha.Pool;
 import io.kha.Progress;
 import java.time.Duration;
@@ -11,11 +15,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A pool's system and a static policy for CPUs. The lab's hosts share one kernel, so only settings of their networks change. */
+/** A pool's system, containerd's settings and a static policy for CPUs. The lab's hosts share one kernel, so only settings of their networks change. */
 @Tag("proof")
 @Tag("kept")
 class WorkloadHostsTest extends OnTheLab {
     private static final String WORKER = "worker-1";
+    private static final String MASTER = "master-1";
+    private static final String DROP_IN = "/etc/containerd/conf.d/own.toml";
     private static final String KEEPALIVE = "/proc/sys/net/ipv4/tcp_keepalive_time";
     private static final Pool POOL = Pool.named("own").hosts(WORKER);
 
@@ -57,6 +63,42 @@ class WorkloadHostsTest extends OnTheLab {
         kha.apply(kha.resetHosts(pooled, WORKER), Progress.console()).orThrow();
         isUndone(found);
         become(cluster);
+    }
+
+    @Test
+    void containerdTakesARuntime_andGoesBackFromADropInThatItRefuses() {
+        var runtime = cluster.with(
+                c -> c.system(s -> s.containerd(d -> d.runtimes(Map.of("second", on("command -v runc"))))));
+        become(runtime);
+        assertTrue(on("containerd config dump").contains("runtimes.second"));
+
+        var refused = runtime.with(
+                c -> c.system(s -> s.file(DROP_IN, ConfigFile.text("version = 2\noom_score = \"low\"\n"))));
+        goesBack(refused, runtime);
+        // Until the next boot, the script waits at its question to containerd, so that the cut comes first.
+        script.ssh(
+                MASTER,
+                "printf '#!/bin/sh\\n[ ! -e %s ] || sleep 60\\nexec /usr/bin/containerd \"$@\"\\n' >/run/slow;"
+                                .formatted(DROP_IN)
+                        + " chmod +x /run/slow; ln -s /run/slow /usr/local/sbin/containerd");
+        var cut = kha.apply(kha.plan(refused), event -> {
+            if (event instanceof Event.Began began && began.toString().contains("restart-containerd")) {
+                script.crash(began.host());
+            }
+        });
+        assertTrue(cut instanceof Outcome.Failed, cut::toString);
+        script.boot(MASTER);
+        script.ssh(MASTER, "rm -f /usr/local/sbin/containerd; test -s " + DROP_IN + " && ! containerd config dump");
+        goesBack(refused, runtime);
+        become(cluster);
+        assertFalse(on("containerd config dump").contains("runtimes.second"));
+    }
+
+    private void goesBack(Cluster refused, Cluster earlier) {
+        var outcome = kha.apply(kha.plan(refused), Progress.console()).toString();
+        assertTrue(outcome.contains("containerd has its earlier configuration again"), outcome);
+        clean(earlier, "healthy with the earlier files", Duration.ofMinutes(3));
+        cluster.hosts().forEach(host -> script.ssh(host.name(), "test ! -e " + DROP_IN));
     }
 
     @Test
