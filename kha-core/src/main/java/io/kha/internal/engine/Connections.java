@@ -276,6 +276,15 @@ public final class Connections implements AutoCloseable {
         transport.pause(time);
     }
 
+    /** Runs {@code then} on the deciding thread after a pause in the work on a host. */
+    void afterPause(Host host, Duration time, Runnable then) {
+        Tasks.Work<Host> pause = () -> {
+            pause(time);
+            return host;
+        };
+        tasks.submit(host, pause, (done, none) -> then.run());
+    }
+
     /** Whether there is a connection. */
     boolean connected(Host host) {
         return connections.containsKey(host);

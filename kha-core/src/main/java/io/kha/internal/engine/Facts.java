@@ -142,6 +142,13 @@ final class Facts {
                 || kind == TransportException.Kind.REFUSED;
     }
 
+    /** Whether the host was asked, and its silence may end by itself. */
+    boolean isOutOfReach(Host host) {
+        var facts = of(host);
+        return facts.silent != null
+                && (facts.kind == TransportException.Kind.UNREACHABLE || facts.kind == TransportException.Kind.TIMEOUT);
+    }
+
     /** What to do about a host that is silent. */
     String remedy(Host host) {
         if (of(host).kind == TransportException.Kind.HOST_KEY) {

@@ -67,7 +67,11 @@ final class Recovery {
                 && trouble.kind() != TransportException.Kind.HOST_KEY
                 && facts.now()
                         .isBefore(boots.computeIfAbsent(host, h -> facts.now().plus(BOOT)))) {
-            awaitBoot(host, batch, trouble); // a host that goes down or comes up refuses logins too
+            // A host that goes down or comes up refuses logins too.
+            connections.afterPause(
+                    host,
+                    Duration.ofSeconds(5),
+                    () -> retake(host, batch, trouble, List.of(host).iterator()));
             return;
         }
         if (hopeless || losses.merge(host, 1, Integer::sum) > RECONNECTS) {
@@ -77,20 +81,6 @@ final class Recovery {
         }
         // The lock comes first: what was under way has ended, or does nothing more, before its effect is read.
         retake(host, batch, trouble, Leases.toRetake(host, cluster, connections));
-    }
-
-    private void awaitBoot(Host host, StepBatch batch, TransportException trouble) {
-        Tasks.Work<Host> pause = () -> {
-            connections.pause(Duration.ofSeconds(5));
-            return host;
-        };
-        connections
-                .tasks()
-                .submit(
-                        host,
-                        pause,
-                        (done, none) ->
-                                retake(host, batch, trouble, List.of(host).iterator()));
     }
 
     /**

@@ -47,6 +47,7 @@ final class Runner {
     private final Set<String> changed = new HashSet<>();
     private final SecondCheck secondCheck;
     private int before;
+    private boolean apiWasDown;
 
     Runner(
             Plan plan,
@@ -77,7 +78,8 @@ final class Runner {
         this.gates = new Gates(graph, schedule);
         this.awaited = new Awaited(graph);
         this.secondCheck = new SecondCheck(() -> view(null), survey, facts, failure, this::idle);
-        this.lateReads = new LateReads(graph, survey, facts, failure, busy::add, this::idle);
+        this.lateReads = new LateReads(
+                graph, connections, survey, facts, failure, listener, busy::add, this::idle, this::apiMayStart);
         this.recovery = new Recovery(plan.cluster(), graph, connections, facts, survey, failure, listener, this::idle);
     }
 
@@ -86,6 +88,7 @@ final class Runner {
         Leases.take(plan, graph, connections, facts).ifPresent(failure::of);
         if (failure.none()) {
             survey.read(graph);
+            apiWasDown = facts.isOutOfReach(Fleet.API);
             job.otherCluster(plan, view(null)).ifPresent(failure::of);
             var overlay = new Overlay(facts);
             var planned = new FleetView(plan.cluster(), facts, overlay, job.inventory(), CellBox.PLANNED, clock.get());
@@ -262,6 +265,12 @@ final class Runner {
         return !failure.none()
                 ? "the run has failed"
                 : cancellation.isCancelled() ? "the run was cancelled" : connections.brokenLock();
+    }
+
+    private boolean apiMayStart() {
+        return apiWasDown
+                && needless().isEmpty()
+                && plan.cluster().masters().stream().anyMatch(master -> changed.contains(master.name()));
     }
 
     private Tasks.Work<Long> epoch(Host host) {
