@@ -153,12 +153,12 @@ node_reboot() {
     node_boot "$1"
 }
 
-# node_wait NODE: until its SSH server lets the lab in and its container runtime, or its firewall, runs. No fixed sleep: it is asked.
+# node_wait NODE: until its SSH server lets the lab in and its container runtime, or its firewall, runs, or the boot has ended without that.
 node_wait() {
     local began=$SECONDS service=$runtime limit=180 connecting=2
     [ "$family" != redhat ] || service=firewalld
     ! is_vm "$1" || service=multi-user.target limit=900 connecting=30
-    until node_ssh "$1" -o ConnectTimeout=$connecting "systemctl is-active --quiet $service" 2>/dev/null </dev/null; do
+    until node_ssh "$1" -o ConnectTimeout=$connecting "systemctl is-active --quiet $service multi-user.target" 2>/dev/null </dev/null; do
         node_runs "$1" || fail "$1 ended while booting" "See $(node_folder "$1")/console.log"
         [ $((SECONDS - began)) -lt $limit ] || fail "$1 did not come up in $limit s" "See $(node_folder "$1")/console.log and: $0 ssh $1 journalctl -b"
         sleep 0.3

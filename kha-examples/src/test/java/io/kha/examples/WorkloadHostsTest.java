@@ -75,6 +75,15 @@ class WorkloadHostsTest extends OnTheLab {
         var refused = runtime.with(
                 c -> c.system(s -> s.file(DROP_IN, ConfigFile.text("version = 2\noom_score = \"low\"\n"))));
         goesBack(refused, runtime);
+        bootsWith(refused);
+        become(runtime);
+        bootsWith(refused);
+        goesBack(refused, runtime);
+        become(cluster);
+        assertFalse(on("containerd config dump").contains("runtimes.second"));
+    }
+
+    private void bootsWith(Cluster refused) {
         // Until the next boot, the script waits at its question to containerd, so that the cut comes first.
         script.ssh(
                 MASTER,
@@ -89,16 +98,17 @@ class WorkloadHostsTest extends OnTheLab {
         assertTrue(cut instanceof Outcome.Failed, cut::toString);
         script.boot(MASTER);
         script.ssh(MASTER, "rm -f /usr/local/sbin/containerd; test -s " + DROP_IN + " && ! containerd config dump");
-        goesBack(refused, runtime);
-        become(cluster);
-        assertFalse(on("containerd config dump").contains("runtimes.second"));
     }
 
     private void goesBack(Cluster refused, Cluster earlier) {
         var outcome = kha.apply(kha.plan(refused), Progress.console()).toString();
         assertTrue(outcome.contains("containerd has its earlier configuration again"), outcome);
-        clean(earlier, "healthy with the earlier files", Duration.ofMinutes(3));
-        cluster.hosts().forEach(host -> script.ssh(host.name(), "test ! -e " + DROP_IN));
+        cluster.hosts().forEach(host -> script.ssh(host.name(), "test ! -e " + DROP_IN + " && ctr version"));
+        eventually("only the unfinished change is left", Duration.ofMinutes(3), () -> {
+            var findings = kha.verify(earlier).findings();
+            return findings.size() == 1 && findings.toString().contains("did not end") ? "" : "found " + findings;
+        });
+        become(earlier);
     }
 
     @Test

@@ -8,8 +8,10 @@ import io.kha.internal.render.TomlText;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
+import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.Optional;
 
 /** Reports nodes whose containerd does not have the definition's settings. */
 public final class ContainerdHolds extends NamedCheck {
@@ -27,13 +29,20 @@ public final class ContainerdHolds extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         return fleet.answering(hosts(fleet.cluster())).stream()
-                .map(fleet::seen)
-                .filter(seen -> seen.get(ContainerdRestarted.DUE).exists()
-                        || ContainerdSet.edited(seen, fleet)
-                                .filter(new TomlText(seen.text(ContainerdConfig.PATH))::saysTheSameAs)
-                                .isEmpty())
-                .map(seen -> error(
-                        seen.host().name(), "containerd's settings differ from the definition", "apply the cluster"))
+                .flatMap(host -> fault(fleet.seen(host), fleet).stream()
+                        .map(what -> error(host.name(), what, "apply the cluster")))
                 .toList();
+    }
+
+    private static Optional<String> fault(Seen seen, Fleet fleet) {
+        if (ContainerdSet.edited(seen, fleet)
+                .filter(new TomlText(seen.text(ContainerdConfig.PATH))::saysTheSameAs)
+                .isEmpty()) {
+            return Optional.of("containerd's settings differ from the definition");
+        }
+        return seen.get(ContainerdRestarted.DUE).exists()
+                ? Optional.of(
+                        "a change of containerd's settings did not end, so it may run with others than its files have")
+                : Optional.empty();
     }
 }
