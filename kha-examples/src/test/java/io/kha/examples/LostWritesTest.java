@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Power cuts that lose what was not synced, on one host or on all, at seeded moments. Each round of {@code KHA_LAB_ROUNDS} has seven: in a
  * bring-up, a join, an upgrade, each stage of a rotation, and a restore. Each of {@code KHA_LAB_BUILDS} has only the first two, in which
- * other programs write the most. {@code KHA_LAB_SEED} repeats the choices of a run.
+ * other programs write the most. {@code KHA_LAB_STEP} aims the cuts at one step, in the plans that have it.
+ * {@code KHA_LAB_SEED} repeats the choices of a run.
  */
 @Tag("proof")
 @Tag("kept")
@@ -131,7 +132,10 @@ class LostWritesTest extends OnTheLab {
     /** Applies the plan, and cuts the power a while after one of its operations has begun. Returns whether the run succeeded all the same. */
     private boolean interrupted(String operation, Cluster wanted, Plan plan) {
         var any = random.nextInt(5) == 0;
+        var aim = lab.env().getOrDefault("KHA_LAB_STEP", "");
+        var aimed = plan.steps().stream().anyMatch(step -> step.id().equals(aim));
         var candidates = plan.steps().stream()
+                .filter(step -> !aimed || step.id().equals(aim))
                 .filter(step ->
                         wanted.hosts().stream().anyMatch(host -> host.name().equals(step.host())))
                 .flatMap(step -> step.ops().stream()
@@ -140,7 +144,9 @@ class LostWritesTest extends OnTheLab {
                 .toList();
         assertTrue(!candidates.isEmpty(), plan::diff);
         var moment = candidates.get(random.nextInt(candidates.size()));
-        var delay = Duration.ofMillis((long) (250 * Math.pow(2, 6 * random.nextDouble()))); // up to 16 s, mostly short
+        var share = random.nextDouble();
+        // Up to 16 s: mostly short, but even within one long step.
+        var delay = Duration.ofMillis((long) (aimed ? 16_000 * share : 250 * Math.pow(2, 6 * share)));
         var hosts = random.nextBoolean()
                 ? new String[] {moment.host()}
                 : wanted.hosts().stream().map(Host::name).toArray(String[]::new);
