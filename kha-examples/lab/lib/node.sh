@@ -102,7 +102,7 @@ node_boot() {
     [ ! -e "$folder/booted" ] || return 0
     is_plugged "$1" || plug "$1"
     node_wait "$1"
-    touch "$folder/booted"
+    touch "$folder/booted" "$folder/used"
 }
 
 node_booted() { node_runs "$1" && [ -e "$(node_folder "$1")/booted" ]; }
@@ -153,12 +153,14 @@ node_reboot() {
     node_boot "$1"
 }
 
-# node_wait NODE: until its SSH server lets the lab in and its container runtime, or its firewall, runs, or the boot has ended without that.
+# node_wait NODE: until its SSH server lets the lab in and its container runtime, or its firewall, runs.
+# A test may have broken the runtime, so a later boot only has to end.
 node_wait() {
     local began=$SECONDS service=$runtime limit=180 connecting=2
     [ "$family" != redhat ] || service=firewalld
     ! is_vm "$1" || service=multi-user.target limit=900 connecting=30
-    until node_ssh "$1" -o ConnectTimeout=$connecting "systemctl is-active --quiet $service multi-user.target" 2>/dev/null </dev/null; do
+    [ ! -e "$(node_folder "$1")/used" ] || service+=" multi-user.target"
+    until node_ssh "$1" -o ConnectTimeout=$connecting "systemctl is-active --quiet $service" 2>/dev/null </dev/null; do
         node_runs "$1" || fail "$1 ended while booting" "See $(node_folder "$1")/console.log"
         [ $((SECONDS - began)) -lt $limit ] || fail "$1 did not come up in $limit s" "See $(node_folder "$1")/console.log and: $0 ssh $1 journalctl -b"
         sleep 0.3

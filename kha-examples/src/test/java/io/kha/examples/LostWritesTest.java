@@ -41,8 +41,10 @@ class LostWritesTest extends OnTheLab {
     private final long seed = Long.parseLong(lab.env().getOrDefault("KHA_LAB_SEED", "" + System.currentTimeMillis()));
     private final Random random = random(seed);
     private final Lab next = labAt(Version.parse(lab.get("KHA_LAB_UPGRADES")));
+    private final String aim = lab.env().getOrDefault("KHA_LAB_STEP", "");
     private ConfirmedWrites writes;
     private int cuts;
+    private boolean hasAimed;
 
     @Test
     void afterEachCutOneApplyGivesAHealthyClusterWithAllConfirmedWrites() throws ApiException {
@@ -65,6 +67,7 @@ class LostWritesTest extends OnTheLab {
                 keep(Backup.at(file("backup-" + round)).encrypted(Secret.of("a passphrase for one test")));
             }
         }
+        assertTrue(aim.isEmpty() || hasAimed, "no plan has the step " + aim + ", which KHA_LAB_STEP names");
     }
 
     private void build() throws ApiException {
@@ -132,8 +135,8 @@ class LostWritesTest extends OnTheLab {
     /** Applies the plan, and cuts the power a while after one of its operations has begun. Returns whether the run succeeded all the same. */
     private boolean interrupted(String operation, Cluster wanted, Plan plan) {
         var any = random.nextInt(5) == 0;
-        var aim = lab.env().getOrDefault("KHA_LAB_STEP", "");
         var aimed = plan.steps().stream().anyMatch(step -> step.id().equals(aim));
+        hasAimed |= aimed;
         var candidates = plan.steps().stream()
                 .filter(step -> !aimed || step.id().equals(aim))
                 .filter(step ->
