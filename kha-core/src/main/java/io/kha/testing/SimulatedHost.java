@@ -175,9 +175,9 @@ public final class SimulatedHost {
         return fleet.locked(() -> parts.kernel.setting(key));
     }
 
-    /** Sets a kernel setting. */
+    /** Sets a kernel setting. One that the simulated kernel lacks is added to it, and has this value after a boot. */
     public void sysctl(String key, String value) {
-        fleet.changing(() -> parts.kernel.set(key, value));
+        fleet.changing(() -> parts.kernel.give(key, value));
     }
 
     /** The kernel modules that are loaded. */

@@ -164,6 +164,18 @@ class HostsForWorkloadsTest {
     }
 
     @Test
+    void aTestCanGiveASimulatedKernelAFurtherSetting() {
+        given(Layout.STACKED);
+        var name = "net.core.rmem_max";
+        var tuned = cluster.with(c -> c.pools(POOL.system(s -> s.sysctl(Map.of(name, "16777216")))));
+        says(kha.plan(tuned).errors(), "the kernel has no setting " + name);
+        on(FIRST).sysctl(name, "212992");
+        Converged.to(kha, tuned);
+        reboot(FIRST);
+        assertEquals("16777216", on(FIRST).sysctl(name));
+    }
+
+    @Test
     void aResetTakesItBack() {
         given(Layout.STACKED);
         var stored = cluster.with(c -> c.pools(STORAGE));

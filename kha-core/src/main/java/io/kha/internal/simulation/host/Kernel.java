@@ -80,6 +80,14 @@ public final class Kernel {
         withPaths(paths -> SysctlFiles.set(paths, path(key), value));
     }
 
+    /** Sets a value. A setting that the kernel lacked is there from now on, and has this value after a boot. */
+    public void give(String key, String value) {
+        if (setting(key).isEmpty() && settings.putIfAbsent(key, value) == null) {
+            defaults.put(key, value);
+        }
+        set(key, value);
+    }
+
     public java.util.SortedSet<String> modules() {
         return new TreeSet<>(modules);
     }
