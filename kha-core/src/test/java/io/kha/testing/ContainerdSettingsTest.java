@@ -195,18 +195,24 @@ class ContainerdSettingsTest {
         assertEquals(List.of("WARNING " + MASTER, "WARNING " + WORKER), said(lab, SMALL, "loses the runtime"));
         assertTrue(lab.plan().problems().toString().contains("runtime crun, so pods of its RuntimeClass"));
         assertTrue(lab.plan().diff().contains("keep-containerd"));
+        assertEquals(List.of("runtime/settings " + MASTER, "runtime/settings " + WORKER), found(lab, SMALL));
         assertEquals(List.of("runtime/settings-used"), change(lab, SMALL));
         assertEquals(List.of(), said(lab, SMALL, "the runtime"));
+        assertEquals(List.of(), found(lab, SMALL));
     }
 
     @Test
     void verifyNamesNodesThatLackASetting() {
-        try (var kha = Lab.built(SMALL).kha()) {
-            assertEquals(
-                    List.of("runtime/settings " + MASTER, "runtime/settings " + WORKER),
-                    kha.verify(with(d -> d.defaultRuntime("runc"))).findings().stream()
-                            .map(finding -> finding.check() + " " + finding.host())
-                            .toList());
+        assertEquals(
+                List.of("runtime/settings " + MASTER, "runtime/settings " + WORKER),
+                found(Lab.built(SMALL), with(d -> d.defaultRuntime("runc"))));
+    }
+
+    private static List<String> found(Lab lab, Cluster wanted) {
+        try (var kha = lab.kha()) {
+            return kha.verify(wanted).findings().stream()
+                    .map(finding -> finding.check() + " " + finding.host())
+                    .toList();
         }
     }
 

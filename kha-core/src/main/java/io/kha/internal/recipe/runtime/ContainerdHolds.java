@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.runtime;
 
-import io.kha.ContainerdSettings;
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.render.ContainerdConfig;
@@ -13,12 +12,10 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports nodes whose containerd does not have the definition's settings. */
+/** Reports nodes whose containerd lacks the definition's settings, or has some that it has dropped. */
 public final class ContainerdHolds extends NamedCheck {
     public ContainerdHolds() {
-        super(StepId.RUNTIME_SETTINGS.id(), cluster -> ContainerdSet.hosts(cluster).stream()
-                .filter(host -> !cluster.node(host).system().containerd().equals(ContainerdSettings.asFound()))
-                .toList());
+        super(StepId.RUNTIME_SETTINGS.id(), ContainerdSet::hosts);
     }
 
     @Override
@@ -29,6 +26,7 @@ public final class ContainerdHolds extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         return fleet.answering(hosts(fleet.cluster())).stream()
+                .filter(host -> ContainerdSet.mayBeTakenBack(fleet.seen(host), fleet))
                 .flatMap(host -> fault(fleet.seen(host), fleet).stream()
                         .map(what -> error(host.name(), what, "apply the cluster")))
                 .toList();
