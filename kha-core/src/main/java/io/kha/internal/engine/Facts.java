@@ -145,8 +145,12 @@ final class Facts {
     /** Whether the host was asked, and its silence may end by itself. */
     boolean isOutOfReach(Host host) {
         var facts = of(host);
-        return facts.silent != null
-                && (facts.kind == TransportException.Kind.UNREACHABLE || facts.kind == TransportException.Kind.TIMEOUT);
+        return facts.silent != null && mayPass(facts.kind);
+    }
+
+    /** Whether a later try can succeed although nobody mends anything. */
+    static boolean mayPass(TransportException.@Nullable Kind kind) {
+        return kind == TransportException.Kind.UNREACHABLE || kind == TransportException.Kind.TIMEOUT;
     }
 
     /** What to do about a host that is silent. */

@@ -61,8 +61,6 @@ final class Recovery {
             failure.of(Leases.held(host, trouble, cluster));
             return;
         }
-        var hopeless = trouble.kind() != TransportException.Kind.UNREACHABLE
-                && trouble.kind() != TransportException.Kind.TIMEOUT;
         if (Reboot.is(batch.ops.get(batch.current()))
                 && trouble.kind() != TransportException.Kind.HOST_KEY
                 && facts.now()
@@ -74,7 +72,7 @@ final class Recovery {
                     () -> retake(host, batch, trouble, List.of(host).iterator()));
             return;
         }
-        if (hopeless || losses.merge(host, 1, Integer::sum) > RECONNECTS) {
+        if (!Facts.mayPass(trouble.kind()) || losses.merge(host, 1, Integer::sum) > RECONNECTS) {
             idle.accept(host);
             gone(batch, String.valueOf(trouble.getMessage()));
             return;

@@ -11,7 +11,6 @@ import io.kha.internal.recipe.host.TimeKept;
 import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
-import io.kha.internal.recipe.system.SystemPackages;
 import io.kha.internal.releases.Artifacts;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +49,7 @@ public final class NeededPackages {
         var named = new TreeMap<String, String>();
         all.forEach((name, condition) -> named.put(family.named(name), condition));
         named.remove("");
-        cluster.hosts()
-                .forEach(host -> SystemPackages.wanted(host, cluster, family).forEach(name -> named.put(name, "")));
+        cluster.hosts().forEach(host -> family.packages(host, cluster).forEach(name -> named.put(name, "")));
         return named;
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -60,6 +61,24 @@ public record TomlText(String text) {
     /** A key's value as it is written, with double quotes; of an array over several lines, the first line. */
     public Optional<String> value(String name) {
         return find(path(name)).map(line -> line.value().replace('\'', '"'));
+    }
+
+    /** The keys that {@link #with} has added, each as the parts of its whole name. */
+    public List<List<String>> added() {
+        return keysOf(line -> line.endsWith(ADDED) && !line.contains(WAS));
+    }
+
+    /** The keys that {@link #with} has added or changed. */
+    public List<List<String>> set() {
+        return keysOf(line -> line.endsWith(ADDED) || line.contains(WAS));
+    }
+
+    private List<List<String>> keysOf(Predicate<String> wanted) {
+        var lines = text.lines().toList();
+        return parsed().stream()
+                .filter(line -> !line.key().isEmpty() && wanted.test(lines.get(line.number())))
+                .map(Line::path)
+                .toList();
     }
 
     /** Whether two files have the same values, wherever their lines are. */

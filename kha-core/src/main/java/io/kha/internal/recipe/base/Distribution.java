@@ -1,5 +1,8 @@
 package io.kha.internal.recipe.base;
 
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -165,5 +168,18 @@ public record Distribution(List<String> ids, int version) {
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toMap(name -> name, name -> "*", (a, b) -> a, TreeMap::new));
         return new Op.Install(names, false, isRedHat() ? Op.Install.RPM : "");
+    }
+
+    /** The packages that the definition gives a host of this family. */
+    public List<String> packages(Host host, Cluster cluster) {
+        var system = cluster.node(host).system();
+        return Lists.concat(system.packages(), isRedHat() ? system.rhelPackages() : system.debianPackages());
+    }
+
+    /** Those of {@link #packages} that are not installed. */
+    public List<String> missing(Seen seen, Cluster cluster) {
+        return packages(seen.host(), cluster).stream()
+                .filter(name -> !seen.get(new Read.Package(name)).installed())
+                .toList();
     }
 }

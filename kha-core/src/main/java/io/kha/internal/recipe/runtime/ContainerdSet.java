@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /**
  * Writes {@link ContainerdFile}'s settings into a configuration that exists. It comes before containerd is started, so that it can mend one
@@ -41,9 +41,9 @@ import java.util.regex.Pattern;
 public final class ContainerdSet extends NamedStep implements MaintenanceStep, Reviewer {
     private static final String PATH = ContainerdConfig.PATH;
 
-    /** A line that kha has written for a setting of a definition. */
-    private static final Pattern SET =
-            Pattern.compile("(?m)^[ \\t]*(root|default_runtime_name|runtime_type|BinaryName) *=.* # kha\\b");
+    /** The keys that kha sets only for a setting of a definition. */
+    private static final Set<String> OF_DEFINITION =
+            Set.of("root", "default_runtime_name", "runtime_type", "BinaryName");
 
     public ContainerdSet() {
         super(StepId.RUNTIME_SETTINGS, "containerd's configuration has kha's and the definition's settings");
@@ -145,11 +145,11 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
         return isDefined(seen, cluster)
                 || !DropIns.dropped(seen, cluster).isEmpty()
                 || ContainerdRestarted.hasCopy(seen)
-                || SET.matcher(Settled.unlessPending(() -> seen.text(PATH))
+                || new TomlText(Settled.unlessPending(() -> seen.text(PATH))
                                 .orElseGet(() -> PlannedFleet.unchanged(fleet)
                                         .seen(seen.host())
                                         .text(PATH)))
-                        .find();
+                        .set().stream().anyMatch(key -> OF_DEFINITION.contains(key.get(key.size() - 1)));
     }
 
     /** Writes what differs. Before that, a containerd that runs gets the note of its restart, and a copy of what may be taken back. */

@@ -5,21 +5,17 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.TomlText;
 import io.kha.internal.step.Reviewer;
-import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Names runtimes whose programs a host lacks, and those that a plan takes away. containerd itself starts in both cases. */
 final class FurtherRuntimes {
-    private static final Pattern ADDED =
-            Pattern.compile("(?m)\\.runtimes\\.([a-z0-9-]+)].*\\n *runtime_type = \\S+ # kha$");
-
     private FurtherRuntimes() {}
 
     /** Where a runtime's program may be. containerd makes a shim's name of the last two words of its type. */
@@ -43,12 +39,7 @@ final class FurtherRuntimes {
         var cluster = plan.fleet().cluster();
         var settings = ContainerdFile.settings(seen, cluster);
         boolean isNode = seen.get(Roles.KUBELET).exists();
-        var system = cluster.node(seen.host()).system();
-        boolean installs = Lists.concat(
-                        system.packages(),
-                        Distribution.of(seen).isRedHat() ? system.rhelPackages() : system.debianPackages())
-                .stream()
-                .anyMatch(name -> !seen.get(new Read.Package(name)).installed());
+        boolean installs = !Distribution.of(seen).missing(seen, cluster).isEmpty();
         var all = new ArrayList<Problem>();
         settings.runtimes().forEach((name, what) -> {
             if ((!isNode && what.matches(".*/runc|io\\.containerd\\.runc\\.v2")) // these come with containerd
@@ -69,15 +60,18 @@ final class FurtherRuntimes {
                             + (isDefault ? "no new pod starts" : "pods of its RuntimeClass do not start"),
                     "correct system.containerd.runtimes, or install the program, for example by system.packages"));
         });
-        ADDED.matcher(isNode ? seen.text(ContainerdConfig.PATH) : "")
-                .results()
-                .map(found -> found.group(1))
-                .filter(name -> !name.equals("runc") && !settings.runtimes().containsKey(name))
-                .distinct()
-                .forEach(name -> all.add(Problem.warning(
-                        seen.host().name(),
-                        "containerd loses the runtime " + name + ", so pods of its RuntimeClass will not start again",
-                        "if pods still need it, keep it in system.containerd.runtimes")));
+        new TomlText(isNode ? seen.text(ContainerdConfig.PATH) : "")
+                .added().stream()
+                        .filter(key -> key.indexOf("runtime_type") > 0)
+                        .map(key -> key.get(key.indexOf("runtime_type") - 1))
+                        .filter(name ->
+                                !name.equals("runc") && !settings.runtimes().containsKey(name))
+                        .distinct()
+                        .forEach(name -> all.add(Problem.warning(
+                                seen.host().name(),
+                                "containerd loses the runtime " + name
+                                        + ", so pods of its RuntimeClass will not start again",
+                                "if pods still need it, keep it in system.containerd.runtimes")));
         return all;
     }
 }

@@ -75,9 +75,7 @@ record SysctlKernel(Seen now, Cluster cluster) {
     private boolean mayGet(String name) {
         return !BUILT_IN.matcher(name).matches()
                 && (!SystemModules.missing(now, cluster).isEmpty()
-                        || SystemPackages.wanted(now.host(), cluster, Distribution.of(now)).stream()
-                                .anyMatch(
-                                        each -> !now.get(new Read.Package(each)).installed()));
+                        || !Distribution.of(now).missing(now, cluster).isEmpty());
     }
 
     /** Names all that an apply would fail at. Not for a step's decision: in an apply, the settings may have been read before their module came. */
@@ -119,9 +117,13 @@ record SysctlKernel(Seen now, Cluster cluster) {
                                 "check the spelling: an interface gets its settings when it appears, and others have to come with the plan's modules or packages"));
     }
 
-    /** A value in the form in which it is compared: the kernel prints decimal numbers, with tabs between them. */
+    /** The kernel separates the numbers of one value by tabs. */
+    static String words(String value) {
+        return value.strip().replaceAll("\\s+", " ");
+    }
+
+    /** A value in the form in which it is compared: the kernel prints decimal numbers. */
     static String printed(String value) {
-        return HEX.matcher(value.strip().replaceAll("\\s+", " "))
-                .replaceAll(hex -> new BigInteger(hex.group(1), 16).toString());
+        return HEX.matcher(words(value)).replaceAll(hex -> new BigInteger(hex.group(1), 16).toString());
     }
 }

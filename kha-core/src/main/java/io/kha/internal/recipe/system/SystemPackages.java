@@ -31,12 +31,6 @@ public final class SystemPackages extends NamedStep {
                 .toList();
     }
 
-    /** The packages of a host of this family. */
-    public static List<String> wanted(Host host, Cluster cluster, Distribution family) {
-        var system = cluster.node(host).system();
-        return Lists.concat(system.packages(), family.isRedHat() ? system.rhelPackages() : system.debianPackages());
-    }
-
     private static List<Read.Package> ofBothFamilies(Host host, Cluster cluster) {
         var system = cluster.node(host).system();
         return Lists.concat(system.packages(), system.debianPackages(), system.rhelPackages()).stream()
@@ -64,7 +58,7 @@ public final class SystemPackages extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var family = Distribution.of(seen);
-        var wanted = wanted(seen.host(), fleet.cluster(), family);
+        var wanted = family.packages(seen.host(), fleet.cluster());
         if (!wanted.isEmpty() && !family.unsupported().isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
@@ -73,9 +67,7 @@ public final class SystemPackages extends NamedStep {
                     "install the packages yourself, and take them out of the definition");
         }
         var missing = new TreeMap<String, String>();
-        wanted.stream()
-                .filter(name -> !seen.get(new Read.Package(name)).installed())
-                .forEach(name -> missing.put(name, "*"));
+        family.missing(seen, fleet.cluster()).forEach(name -> missing.put(name, "*"));
         return missing.isEmpty()
                 ? Decision.satisfied()
                 : Decision.change(

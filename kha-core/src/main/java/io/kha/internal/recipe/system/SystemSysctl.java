@@ -86,7 +86,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
         var reasons = new ArrayList<String>();
         var changes = new ArrayList<Op>();
         wanted.forEach((name, value) -> {
-            var now = words(seen.get(new Read.Sysctl(name)));
+            var now = SysctlKernel.words(seen.get(new Read.Sysctl(name)));
             found.put(name, noted.getOrDefault(name, now));
             if (SysctlKernel.of(seen, fleet).awaitsInterface(name)) {
                 return;
@@ -198,10 +198,5 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
         return settings.entrySet().stream()
                 .map(setting -> setting.getKey() + " = " + setting.getValue() + "\n")
                 .collect(Collectors.joining());
-    }
-
-    /** The kernel separates the numbers of one value by tabs. */
-    private static String words(String value) {
-        return value.strip().replaceAll("\\s+", " ");
     }
 }
