@@ -1,4 +1,4 @@
 inventory: {machines: {kubelet: x86_64}}
 given:
   m1: {commands: {uname -m: {exit: 137}}}
-expect: {unknown: "m1: cannot read the output of `uname -m`: the host gives no answer"}
+expect: {unknown: "m1: cannot read the output of `uname -m`: it did not end within 20 s"}

@@ -1,3 +1,3 @@
 given:
   m1: {commands: {cat /proc/swaps: {exit: 137}}}
-expect: {unknown: "m1: cannot read the output of `cat /proc/swaps`: the host gives no answer"}
+expect: {unknown: "m1: cannot read the output of `cat /proc/swaps`: it did not end within 20 s"}

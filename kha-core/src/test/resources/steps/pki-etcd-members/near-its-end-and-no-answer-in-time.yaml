@@ -2,4 +2,4 @@ given: {m1: {files: {/etc/kubernetes/pki/etcd/ca.crt: {ca: three etcd-ca}, /etc/
 done: [{on: m1, days-ago: 300}]
 cluster: {renew-before: 90}
 but: {m1: {commands: {"env ETCDCTL_API=3 *": {exit: 137}}}}
-expect: {unknown: "m1: cannot read the output of `etcd-health env ETCDCTL_API=3 /usr/bin/etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key endpoint health`: the host gives no answer"}
+expect: {unknown: "m1: cannot read the output of `etcd-health env ETCDCTL_API=3 /usr/bin/etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key endpoint health`: it did not end within 20 s"}

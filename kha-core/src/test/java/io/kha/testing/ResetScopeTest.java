@@ -5,11 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.transport.Batch;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Connection;
+import io.kha.transport.Read;
+import io.kha.transport.Reply;
+import io.kha.transport.Transport;
+import io.kha.transport.Watch;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +53,41 @@ class ResetScopeTest {
                         plan.errors().stream().map(Problem::what).distinct().toList());
             }
         }
+    }
+
+    /** Hosts that need so long to look at their mounts. */
+    private Transport slow(Duration needed) {
+        return new Between(lab.fleet) {
+            @Override
+            protected Reply execute(Host host, Connection connection, Batch batch, Watch watch)
+                    throws InterruptedException {
+                var reply = connection.execute(batch, watch);
+                var answers = new HashMap<>(reply.answers());
+                answers.replaceAll((read, answer) -> read instanceof Read.Command command
+                                && command.argv().contains("reset-scope")
+                                && command.timeout().compareTo(needed) < 0
+                        ? new CommandAnswer(CommandAnswer.NO_TIME, "", "")
+                        : answer);
+                return new Reply(reply.results(), answers);
+            }
+        };
+    }
+
+    @Test
+    void aSlowHostGetsMoreTime_andOneThatHangsIsNamed() {
+        var worker = "ip-10-0-0-11";
+        try (var kha = lab.kha(slow(Duration.ofHours(1)))) {
+            var errors = kha.resetHosts(lab.cluster, worker).errors().toString();
+            assertTrue(errors.contains("`reset-scope /var/lib/etcd`: it did not end within 180 s"), errors);
+        }
+        Plan plan;
+        try (var kha = lab.kha()) {
+            plan = kha.resetHosts(lab.cluster, worker);
+        }
+        try (var kha = lab.kha(slow(Duration.ofMinutes(1)))) {
+            kha.apply(plan).orThrow();
+        }
+        assertEquals(List.of(), lab.fleet.host(worker).below("/etc/kubernetes"));
     }
 
     @Test

@@ -37,6 +37,9 @@ public final class CommandOutput {
 
     /** The exception for a command without a usable answer. */
     public static UnknownRead unknown(Seen seen, Read.Command command) {
-        return new UnknownRead(seen.host(), command, UnknownRead.Why.UNANSWERED);
+        var words = seen.get(command).exit() == CommandAnswer.NO_TIME
+                ? "it did not end within " + command.timeout().toSeconds() + " s"
+                : "";
+        return new UnknownRead(seen.host(), command, UnknownRead.Why.UNANSWERED, words);
     }
 }

@@ -12,7 +12,9 @@ import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +36,12 @@ public record ResetScope(Host host, List<String> lines) {
     }
 
     public static ResetScope of(Seen seen, Cluster cluster) {
-        return new ResetScope(
-                seen.host(), CommandOutput.of(seen, read(cluster)).lines().toList());
+        var read = read(cluster);
+        // Its work grows with the mounts. The first limit stays, because saved plans have the digest of that read.
+        if (seen.get(read).exit() == CommandAnswer.NO_TIME) {
+            read = new Read.Command(read.argv(), Duration.ofMinutes(3));
+        }
+        return new ResetScope(seen.host(), CommandOutput.of(seen, read).lines().toList());
     }
 
     /** The paths of one kind; empty if there are none. */
