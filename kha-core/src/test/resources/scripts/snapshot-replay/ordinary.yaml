@@ -14,6 +14,8 @@ helpers: |
   serve() {
     ! etcd_runs || { echo 'fatal: the database is locked' && exit 1; }
     echo $$ >/tmp/etcd
+    # timeout passes no signal on that comes before its fork has returned. No real etcd logs that early.
+    while [[ -d /proc/$PPID && $(</proc/$PPID/stat) != *') S '* ]]; do read -rt 0.01 <>/dev/idle; done
     echo "{\"level\":\"info\",\"msg\":\"$1\"}" >&2
     while [ -d /proc/$$ ]; do read -rt 0.05 <>/dev/idle; done
   }
