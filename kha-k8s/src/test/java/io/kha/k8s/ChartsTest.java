@@ -391,17 +391,15 @@ class ChartsTest extends WithSnapshots {
         write("db/Chart.yaml", "{apiVersion: v2, name: db, version: 1.0.0}");
         write(
                 "db/templates/set.yaml",
-                WORKLOAD.replace("KIND", "StatefulSet") + "  volumeClaimTemplates: [{metadata: {name: disk}}]\n");
+                WORKLOAD.replace("KIND", "StatefulSet")
+                        + "  volumeClaimTemplates: [{metadata: {name: disk}, spec: {}}]\n");
         build("units");
         var db = Chart.of("store-db", folder.resolve("db")).namespace("shop").values("replicas: 1");
         var maps =
                 "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: b}}";
-        // No simulated controller makes the pods or the claims of a StatefulSet.
-        says(
-                "chart-ready/store-db failed",
-                kha.apply(kha.plan(with(shop, Manifests.of("maps", maps), db.timeout(Duration.ofSeconds(1))))));
+        apply(kha.plan(with(shop, Manifests.of("maps", maps), db)));
         var claims = "/api/v1/namespaces/shop/persistentvolumeclaims";
-        fleet.ask("POST", claims, "application/json", "{metadata: {name: disk-store-db-0}}");
+        assertTrue(has(claims + "/disk-store-db-0"));
         var purged = cluster.with(c -> c.addons(Addons.none().purge("store-db")));
         Converged.stumblingEverywhere(kha, fleet, kha.plan(purged), op -> true);
         Converged.check(kha, purged);

@@ -9,6 +9,7 @@ import io.kha.internal.simulation.objects.ApiGroups;
 import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.objects.GarbageCollector;
 import io.kha.internal.simulation.objects.JsonPatch;
 import io.kha.internal.simulation.objects.Merges;
 import io.kha.internal.simulation.objects.Selectors;
@@ -91,6 +92,10 @@ public record ApiVerbs(ApiObjects objects, String version) {
                         : patch(path, contentType, Json.read(body));
             case "DELETE" -> {
                 var old = objects.get(path);
+                if (old != null
+                        && ("Orphan".equals(path.query().get("propagationPolicy")) || body.contains("\"Orphan\""))) {
+                    new GarbageCollector(objects).orphan(old);
+                }
                 yield old != null && objects.remove(path) ? answer(200, old) : absent(path);
             }
             default -> throw new IllegalStateException("the simulated API knows no " + method);

@@ -14,6 +14,7 @@ import io.kha.internal.simulation.objects.Admission;
 import io.kha.internal.simulation.objects.ApiDefaults;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.objects.GarbageCollector;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -61,6 +62,7 @@ public final class Controllers {
         staticPods(pods);
         if (managers) {
             expire();
+            new GarbageCollector(objects).run();
             new Admission(objects).publishEndpoints();
             replicas.run();
             new PodlessWorkloads(objects, this::alive).run();

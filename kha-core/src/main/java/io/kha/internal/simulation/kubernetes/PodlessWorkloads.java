@@ -3,17 +3,19 @@ package io.kha.internal.simulation.kubernetes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.Scheduler;
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Gives a status to the StatefulSets, Jobs and APIServices of manifests, for which an apply waits. They get no pods. Those that a test makes
- * itself keep the status that it gives them. Called with the fleet's lock held.
+ * Gives a status to the StatefulSets, Jobs and APIServices of manifests and charts, for which an apply waits. They get claims, but no pods.
+ * Those that a test makes itself keep the status that it gives them. Called with the fleet's lock held.
  */
 record PodlessWorkloads(ApiObjects objects, Predicate<String> alive) {
     void run() {
         for (var set : applied("statefulsets")) {
             int ready = hasNode(set) ? set.at("/spec/replicas").asInt(1) : 0;
+            claims(set);
             set.putObject("status")
                     .put("observedGeneration", set.at("/metadata/generation").asLong())
                     .put("replicas", ready)
@@ -37,9 +39,48 @@ record PodlessWorkloads(ApiObjects objects, Predicate<String> alive) {
         }
     }
 
+    /** The controller looks only at the claims of pods that it has or wants. A template without a spec gives no valid claim. */
+    private void claims(ObjectNode set) {
+        int wanted = set.at("/spec/replicas").asInt(1);
+        var policy = set.at("/spec/persistentVolumeClaimRetentionPolicy");
+        var name = set.at("/metadata/name").asText();
+        for (var template : set.at("/spec/volumeClaimTemplates")) {
+            for (int i = 0; i < Math.max(wanted, set.at("/status/replicas").asInt()); i++) {
+                var path = Controllers.path("v1", "persistentvolumeclaims", set)
+                        .named(template.at("/metadata/name").asText() + "-" + name + "-"
+                                + (set.at("/spec/ordinals/start").asInt() + i));
+                var there = objects.get(path);
+                if (i >= wanted && policy.path("whenScaled").asText().equals("Delete")) {
+                    objects.remove(path);
+                } else if (there != null || (i < wanted && template.has("spec"))) {
+                    ObjectNode claim = (there == null ? template : there).deepCopy();
+                    claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
+                    var owners = claim.withArray("/metadata/ownerReferences");
+                    var others = Lists.stream(owners)
+                            .filter(owner -> !owner.path("kind").asText().equals("StatefulSet"))
+                            .toList();
+                    owners.removeAll().addAll(others);
+                    if (policy.path("whenDeleted").asText().equals("Delete")) {
+                        owners.addObject()
+                                .put("apiVersion", "apps/v1")
+                                .put("kind", "StatefulSet")
+                                .put("name", name)
+                                .put("controller", true)
+                                .set("uid", set.at("/metadata/uid"));
+                    }
+                    if (owners.isEmpty()) {
+                        claim.withObject("/metadata").remove("ownerReferences");
+                    }
+                    objects.put(path, claim);
+                }
+            }
+        }
+    }
+
     private List<ObjectNode> applied(String resource) {
         return objects.list(resource, "").stream()
-                .filter(object -> object.at("/metadata/annotations").has("io.kha/digest"))
+                .filter(object -> object.at("/metadata/annotations").has("io.kha/digest")
+                        || object.at("/metadata/annotations").has("meta.helm.sh/release-name"))
                 .map(ObjectNode::deepCopy)
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.kha.internal.simulation.objects;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.faults.OpFailure;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ public final class ApiObjects {
 
     private final TreeMap<String, ObjectNode> objects = new TreeMap<>();
     private final Map<String, ObjectNode> applied = new HashMap<>();
+    private final List<ObjectNode> deleted = new ArrayList<>();
     private final BooleanSupplier full;
     private long version = 100;
 
@@ -92,7 +94,15 @@ public final class ApiObjects {
         if (path.resource().equals("namespaces")) {
             objects.keySet().removeIf(k -> k.split("\\|", -1)[1].equals(path.name()));
         }
-        return objects.remove(path.key()) != null;
+        var gone = objects.remove(path.key());
+        return gone != null && deleted.add(gone);
+    }
+
+    /** The objects that were removed since the last call. */
+    List<ObjectNode> takeDeleted() {
+        var taken = List.copyOf(deleted);
+        deleted.clear();
+        return taken;
     }
 
     /** The object as a manager applied it before, or null. Remembers what the manager applies now. */
