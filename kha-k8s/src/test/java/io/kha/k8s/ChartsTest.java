@@ -242,7 +242,8 @@ class ChartsTest extends WithSnapshots {
         build("units");
         apply(kha.plan(with(shop.values("db: {password: former-one}"))));
         var changed = with(shop.values("db: {password: latter-one}"));
-        says("db.password: (hidden) -> (hidden)", kha.verify(changed).findings());
+        says("values change: db.password", kha.verify(changed).findings());
+        says("db.password: (hidden) -> (hidden)", kha.plan(changed).diff());
         assertFalse(kha.plan(changed).toJson().matches("(?s).*(former|latter)-one.*"));
 
         Converged.to(kha, with(shop.name("store")));

@@ -1,7 +1,7 @@
 package io.kha.internal.bundle;
 
 import io.kha.internal.inventory.Elf;
-import io.kha.internal.util.Logins;
+import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +84,7 @@ record LocalProgram(Path file, Path folder) {
 
     private static String error(String text) {
         int at = text.indexOf("Error: ");
-        var said = Logins.masked(text.substring(Math.max(0, at))).strip().replaceAll("\\s+", " ");
+        var said = SecretRule.masked(text.substring(Math.max(0, at))).strip().replaceAll("\\s+", " ");
         return said.isEmpty() ? "it has failed" : Shown.visible(said.substring(0, Math.min(said.length(), 500)));
     }
 

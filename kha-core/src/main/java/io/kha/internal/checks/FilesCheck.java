@@ -8,6 +8,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.RegistryHosts;
+import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 final class FilesCheck implements Check {
     private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}";
     private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[A-Za-z0-9_.@:+-]{1,128}){2,30}");
-    private static final Pattern KEY = Pattern.compile("PRIVATE KEY-----|\\bclient-key-data\\b");
+    private static final Pattern KUBECONFIG = Pattern.compile("\\bclient-key-data\\b");
     /** What kha, kubeadm or the kernel keeps, and what is gone after a reboot. */
     private static final Pattern TAKEN = Pattern.compile(
             "/(proc|sys|dev|run|tmp|var/run)/.*|.*/([0-9]+-|zz-)?kha([/.-].*)?"
@@ -125,7 +126,8 @@ final class FilesCheck implements Check {
                     Shown.plain(file.trouble()),
                     "give the path of a readable file in UTF-8; give other bytes as " + secret);
         } else if (file.content() instanceof Content.Text text
-                && KEY.matcher(text.text()).find()) {
+                && (SecretRule.hasPrivateKey(text.text())
+                        || KUBECONFIG.matcher(text.text()).find())) {
             findings.error(where, "the text has a private key, and plans would show it", "give it as " + secret);
         } else if (file.content().size() >= Read.File.LIMIT) {
             findings.error(where, "the file has 1 MiB or more", "bring large files to hosts as packages");

@@ -6,6 +6,7 @@ import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.Wording;
 import io.kha.internal.model.Draft;
+import io.kha.internal.util.SecretRule;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class DefinitionText {
     }
 
     private static String withoutKeys(String text) {
-        if (ValueNames.isPrivateKey(text)) {
+        if (SecretRule.hasPrivateKey(text)) {
             throw new KhaException("a flag or field of the cluster has a private key, which cannot be written into a"
                     + " definition: give the program a file with the key");
         }

@@ -12,10 +12,6 @@ final class ValueNames {
         return text.contains("-----BEGIN");
     }
 
-    static boolean isPrivateKey(String text) {
-        return text.contains("PRIVATE KEY-----");
-    }
-
     /** Returns the names as {@code a, b or c}. */
     static String or(List<String> names) {
         int last = names.size() - 1;

@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.YamlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -171,7 +172,7 @@ final class YamlReader {
         var content =
                 CONTENT.matcher(where).matches() ? Whitespace.unbroken(written, scalar.getValue()) : scalar.getValue();
         var text = new Value.Scalar(where, position, content, scalar.getScalarStyle() == ScalarStyle.PLAIN);
-        if (ValueNames.isPrivateKey(text.text())) {
+        if (SecretRule.hasPrivateKey(text.text())) {
             ContentCodec.refuse(text, context);
         } else if (text.plain() && CURLY_QUOTES.matcher(text.text()).matches()) {
             context.error(

@@ -2,7 +2,7 @@ package io.kha.internal.engine;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import io.kha.internal.util.Logins;
+import io.kha.internal.util.SecretRule;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.FileState;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Shows operations as the lines of a diff. */
@@ -72,26 +73,33 @@ final class DiffText {
     }
 
     private static List<String> masked(Edit edit) {
-        return text(edit.before(), edit.after(), edit.ours()).stream()
-                .map(Logins::masked)
-                .toList();
+        // What differs is told from the texts as they are; a secret's name may be on another line than its value.
+        var hidden = new HashMap<String, String>();
+        for (var text : List.of(edit.before(), edit.after())) {
+            var masked = SecretRule.maskedLines(text).iterator();
+            text.lines().forEach(line -> hidden.merge(line, masked.next(), (a, b) -> a.equals(line) ? b : a));
+        }
+        return text(edit.before(), edit.after(), edit.ours(), line -> hidden.getOrDefault(line, line));
     }
 
-    private static List<String> text(String before, String after, boolean ours) {
+    private static List<String> text(String before, String after, boolean ours, UnaryOperator<String> masked) {
         var old = before.lines().toList();
         var wanted = after.lines().toList();
         if (old.isEmpty()) {
-            return wanted.stream().map(line -> "  + " + line).toList();
+            return wanted.stream().map(line -> "  + " + masked.apply(line)).toList();
         }
         if (!ours && !edits(old, wanted)) {
             var lines = new ArrayList<String>();
             lines.add("  - " + old.size() + " lines that are not kha's, sha256 "
                     + Digests.sha256(before.getBytes(StandardCharsets.UTF_8)).substring(0, 12));
-            wanted.forEach(line -> lines.add("  + " + line));
+            wanted.forEach(line -> lines.add("  + " + masked.apply(line)));
             return lines;
         }
         var unified = UnifiedDiffUtils.generateUnifiedDiff("", "", old, DiffUtils.diff(old, wanted), 2);
-        return unified.stream().skip(2).map(line -> "  " + line).toList();
+        return unified.stream()
+                .skip(2)
+                .map(line -> "  " + line.charAt(0) + masked.apply(line.substring(1)))
+                .toList();
     }
 
     /**

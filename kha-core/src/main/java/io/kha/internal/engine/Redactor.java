@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Cluster;
 import io.kha.Downloads;
 import io.kha.ExistingEtcd;
@@ -17,10 +18,12 @@ import io.kha.internal.render.Templates;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.ManifestSecrets;
 import io.kha.internal.util.Logins;
+import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -34,20 +37,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Masks secrets in what hosts and the API say: those of the definition, those that it was told of, and whatever has the form of a login in
- * a URL, a private key or a bootstrap token. A known secret is also found URL-encoded, escaped as in JSON, and in base64. The time grows
+ * Masks secrets in what hosts and the API say: those of the definition, those that it was told of, and whatever {@link SecretRule} knows by
+ * its content. A known secret is also found URL-encoded, escaped as in JSON, and in base64. The time grows
  * with the length of the text only. Used by one thread at a time.
  */
 public final class Redactor {
-    private static final String MASK = "******";
     private static final Set<String> PUBLIC = Set.of("apiVersion", "kind", "metadata", "type");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
-
-    /** The first group of each is a secret. A key may lack its end, and its lines may end in an escaped line feed. */
-    private static final List<Pattern> FORMS = List.of(
-            Logins.IN_ADDRESS,
-            Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----\\s*([A-Za-z0-9+/=\\\\\\s]*[A-Za-z0-9+/=])"),
-            Pattern.compile("(?<![\\w.-])[a-z0-9]{6}\\.([a-z0-9]{16})(?![\\w-]|\\.\\w)"));
 
     /** The words that kha's messages and those of a cluster's programs use most, in lower case. */
     private static final Set<String> ORDINARY =
@@ -110,13 +106,19 @@ public final class Redactor {
         Charts.of(cluster).forEach(chart -> chart.secretValues().values().forEach(it -> password(it.revealText())));
         // Only their keys suggest that these are secret, so short ones do not count.
         Charts.of(cluster).forEach(chart -> ChartValues.passwords(chart).forEach(it -> learn(Secret.of(it))));
+        Stream.of(Kubeadm.Component.values())
+                .flatMap(program -> cluster.kubeadm().extraArgs(program).entrySet().stream())
+                .flatMap(flag -> SecretRule.inTree(flag.getKey(), TextNode.valueOf(flag.getValue())).stream())
+                .forEach(this::lines);
         var pki = cluster.pki();
         Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
                 .flatMap(Optional::stream)
                 .forEach(authority -> learn(authority.key()));
-        GivenManifest.textsOf(cluster)
-                .flatMap(manifest -> ManifestSecrets.in(manifest).stream())
-                .forEach(found -> value(found.value()));
+        var objects = new ArrayList<JsonNode>();
+        GivenManifest.textsOf(cluster).forEach(manifest -> ManifestSecrets.eachObject(manifest, objects::add));
+        // A field such as `secret` may only name another object, which messages have to name too.
+        objects.forEach(object -> names.add(object.at("/metadata/name").asText()));
+        objects.forEach(object -> SecretRule.inTree("", object).forEach(this::value));
     }
 
     private void login(String user, String password) {
@@ -227,18 +229,12 @@ public final class Redactor {
         for (var escapes : Escapes.values()) {
             secret.or(escapes.search(text, known::in));
         }
-        FORMS.forEach(form -> form.matcher(text).results().forEach(it -> secret.set(it.start(1), it.end(1))));
+        secret.or(SecretRule.byContent(text));
         places.forEach((word, place) -> place.matcher(text).results().forEach(it -> {
             int end = Math.max(it.end(1), it.end(2));
             secret.set(end - word.length(), end);
         }));
-        var clean = new StringBuilder(text.length());
-        int done = 0;
-        for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(done)) {
-            clean.append(text, done, start).append(MASK);
-            done = secret.nextClearBit(start);
-        }
-        return clean.append(text, done, text.length()).toString();
+        return SecretRule.masked(text, secret);
     }
 
     Problem clean(Problem it) {

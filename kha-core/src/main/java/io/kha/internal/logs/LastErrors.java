@@ -2,7 +2,7 @@ package io.kha.internal.logs;
 
 import io.kha.internal.render.Templates;
 import io.kha.internal.util.Lists;
-import io.kha.internal.util.Logins;
+import io.kha.internal.util.SecretRule;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -138,7 +138,7 @@ public final class LastErrors {
     private static String plain(String line) {
         var bare = OF_ETCD.matcher(KLOG_HEAD.matcher(line).replaceFirst("")).replaceFirst("$1: $2");
         var text = bare.replaceAll("\\\\+\"", "\"");
-        return Logins.masked(
+        return SecretRule.masked(
                 POD_NOT_STARTED.matcher(text).find()
                         ? text.replaceFirst("^.*?rpc error: code = \\w+ desc = ", "")
                                 .replaceFirst("\"* pod=\".*", "")

@@ -7,9 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
 import io.kha.Cluster;
-import java.util.ArrayList;
+import io.kha.internal.util.SecretRule;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,9 +18,6 @@ import java.util.stream.Stream;
 /** The values that Helm gets for a chart. */
 public final class ChartValues {
     private static final Pattern NOT_YAML = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
-
-    private static final Pattern SECRET_KEY = Pattern.compile(
-            "(?is).*(passw(or)?d|passphrase|token|(api|access|private|secret)[-_]?key|client[-_]?secret)");
 
     private ChartValues() {}
 
@@ -40,7 +38,7 @@ public final class ChartValues {
         return part(given(chart, cluster), false);
     }
 
-    /** The secret values, and those that {@linkplain #looksSecret seem to be}. */
+    /** The secret values, and those that {@linkplain SecretRule seem to be}. */
     public static ObjectNode secret(Chart chart, Cluster cluster) {
         return withSecret(part(given(chart, cluster), true), chart);
     }
@@ -49,14 +47,19 @@ public final class ChartValues {
         return (ObjectNode) placed(JSON.valueToTree(chart.values()), cluster);
     }
 
-    /** Helm merges mappings and replaces lists, so a list is in one of the parts as a whole. */
     private static ObjectNode part(JsonNode values, boolean secret) {
+        return part(values, SecretRule.maskedTree(values), secret);
+    }
+
+    /** Helm merges mappings and replaces lists, so a list is in one of the parts as a whole. */
+    private static ObjectNode part(JsonNode values, JsonNode masked, boolean secret) {
         var part = JSON.createObjectNode();
         for (var field : values.properties()) {
             var value = field.getValue();
-            if (value.isObject() && looksSecret(field.getKey(), value)) {
-                part.set(field.getKey(), part(value, secret));
-            } else if (looksSecret(field.getKey(), value) == secret) {
+            var shown = masked.path(field.getKey());
+            if (value.isObject() && !value.equals(shown)) {
+                part.set(field.getKey(), part(value, shown, secret));
+            } else if (value.equals(shown) != secret) {
                 part.set(field.getKey(), value);
             }
         }
@@ -105,40 +108,20 @@ public final class ChartValues {
 
     /** The keys of the values that seem to be passwords or tokens, and could be secret values. No item of a list can. */
     public static List<String> exposed(Chart chart) {
-        return leaves(JSON.valueToTree(chart.values())).entrySet().stream()
-                .filter(leaf -> !leaf.getValue().isArray() && looksSecret(leaf.getKey(), leaf.getValue()))
+        return leaves(part(JSON.valueToTree(chart.values()), true)).entrySet().stream()
+                .filter(leaf -> !leaf.getValue().isArray())
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /** Whether a value seems to be a password or a token, by its key, or has such a value in it. */
-    public static boolean looksSecret(String key, JsonNode value) {
-        return !passwords(key, value).isEmpty();
+    /** The keys of the {@link #leaves} that {@linkplain SecretRule look secret}. */
+    public static Set<String> secretKeys(JsonNode values) {
+        return leaves(part(values, true)).keySet();
     }
 
     /** The texts among a chart's plain values that seem to be passwords or tokens. */
     public static List<String> passwords(Chart chart) {
-        return passwords("", JSON.valueToTree(chart.values()));
-    }
-
-    /** The name of an environment variable counts as the key of its value. */
-    private static List<String> passwords(String key, JsonNode value) {
-        var found = new ArrayList<String>();
-        if (value.isArray()) {
-            for (var item : value) {
-                found.addAll(passwords(key, item));
-                if (item.path("value").isValueNode()) {
-                    found.addAll(passwords(item.path("name").asText(), item.path("value")));
-                }
-            }
-        } else if (value.isObject()) {
-            value.properties().forEach(field -> found.addAll(passwords(field.getKey(), field.getValue())));
-        } else if ((value.isTextual() || value.isNumber())
-                && !value.asText().isEmpty()
-                && SECRET_KEY.matcher(key).matches()) {
-            found.add(value.asText());
-        }
-        return found;
+        return SecretRule.inTree("", JSON.valueToTree(chart.values()));
     }
 
     /** Values as one line of JSON. */

@@ -6,9 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Passwords that people have in the settings of package managers and container runtimes. */
+/** Logins in URLs and in the files of package repositories. What a definition refuses is fixed here, while {@link SecretRule} may grow. */
 public final class Logins {
-    private static final String MASK = "******";
     /** The login in a URL, as the first group. Images have an {@code @} before their digest. */
     public static final Pattern IN_ADDRESS = Pattern.compile("(?<=://)([^/\\s\"']+)(?=@(?!sha256:))");
 
@@ -35,9 +34,8 @@ public final class Logins {
         return found;
     }
 
-    /** The text without them. */
+    /** A URL, or a text with URLs, without their logins. */
     public static String masked(String text) {
-        var bare = IN_ADDRESS.matcher(text).replaceAll(MASK);
-        return SETTING.matcher(bare).replaceAll("$1" + MASK);
+        return IN_ADDRESS.matcher(text).replaceAll(SecretRule.MASK);
     }
 }

@@ -52,10 +52,24 @@ class DiffTextTest {
         assertEquals(
                 List.of(
                         "  + {",
-                        "  +   \"authorization\": ******",
+                        "  +   \"authorization\": \"******\",",
                         "  +   \"authorization-mode\": \"Webhook\"",
                         "  + }"),
                 diff("", docker));
+    }
+
+    @Test
+    void aSecretIsHiddenAlsoBelowItsName_andSoIsTheSaltOfALogin() {
+        var pod = "env:\n- name: DB_PASSWORD\n  value: %s\n";
+        assertEquals(
+                List.of(
+                        "  @@ -1,3 +1,3 @@",
+                        "   env:",
+                        "   - name: DB_PASSWORD",
+                        "  -  value: ******",
+                        "  +  value: ******"),
+                diff(pod.formatted("one"), pod.formatted("two")));
+        assertEquals(List.of("  + auth = ******"), diff("", "auth = \"bWU6cHc=\" # 0123abcd\n"));
     }
 
     @Test

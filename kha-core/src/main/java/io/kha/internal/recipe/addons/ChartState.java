@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
-import io.kha.internal.util.Logins;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
@@ -60,6 +59,11 @@ final class ChartState {
 
     /** Why Helm has to run for a release of kha's; empty if it is as defined. */
     static Optional<String> difference(Chart chart, Fleet fleet) {
+        return difference(chart, fleet, true);
+    }
+
+    /** Findings go to people outside a review of the definition, so {@code verify} names the keys without their values. */
+    static Optional<String> difference(Chart chart, Fleet fleet, boolean withValues) {
         var revisions = Revision.of(chart, fleet);
         var last = Revision.last(revisions).filter(revision -> !revision.is("uninstalled"));
         if (last.isEmpty()) {
@@ -70,7 +74,7 @@ final class ChartState {
             reasons.add("revision " + last.get().number() + " has the status "
                     + last.get().status());
         }
-        deployed(revisions).ifPresent(deployed -> reasons.addAll(changes(deployed, chart, fleet)));
+        deployed(revisions).ifPresent(deployed -> reasons.addAll(changes(deployed, chart, fleet, withValues)));
         if (reasons.isEmpty()) {
             ChartReady.missing(last.get(), fleet).forEach(workload -> reasons.add(workload + " is missing"));
         }
@@ -84,6 +88,10 @@ final class ChartState {
 
     /** What the definition changes in a revision. Of one that kha has not made, any value may be secret. */
     static List<String> changes(Revision deployed, Chart chart, Fleet fleet) {
+        return changes(deployed, chart, fleet, true);
+    }
+
+    private static List<String> changes(Revision deployed, Chart chart, Fleet fleet, boolean withValues) {
         var reasons = new ArrayList<String>();
         var noted = deployed.description().split(SECRET, 2);
         boolean ours = noted.length == 2 && noted[0].startsWith(MADE);
@@ -98,6 +106,8 @@ final class ChartState {
             YamlTrees.ifReadable("keys: " + noted[1])
                     .forEach(list -> list.path("keys").forEach(key -> secret.add(key.asText())));
         }
+        secret.addAll(ChartValues.secretKeys(deployed.values()));
+        var hidden = ChartValues.leaves(ChartValues.secret(chart, fleet.cluster()));
         var before = ChartValues.leaves(deployed.values());
         var after = ChartValues.leaves(ChartValues.of(chart, fleet.cluster()));
         var keys = new TreeSet<>(before.keySet());
@@ -107,9 +117,8 @@ final class ChartState {
             var old = before.getOrDefault(key, MissingNode.getInstance());
             var wanted = after.getOrDefault(key, MissingNode.getInstance());
             if (!old.equals(SAME, wanted)) {
-                lines.add(Shown.plain(key) + ": "
-                        + shown(old, !ours || secret.contains(key) || ChartValues.looksSecret(key, old)) + " -> "
-                        + shown(wanted, chart.secretValues().containsKey(key) || ChartValues.looksSecret(key, wanted)));
+                var how = shown(old, !ours || secret.contains(key)) + " -> " + shown(wanted, hidden.containsKey(key));
+                lines.add(Shown.plain(key) + (withValues ? ": " + how : ""));
             }
         }
         if (!lines.isEmpty()) {
@@ -123,7 +132,7 @@ final class ChartState {
         if (value.isMissingNode()) {
             return "(not set)";
         }
-        var text = secret ? "(hidden)" : Logins.masked(value.toString());
+        var text = secret ? "(hidden)" : value.toString();
         return text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
     }
 }

@@ -29,7 +29,7 @@ public final class ChartsCheck extends NamedCheck {
             boolean whole =
                     last.isPresent() && ChartReady.missing(last.get(), fleet).isEmpty();
             var remedy = "plan and apply the definition";
-            ChartState.difference(chart, fleet)
+            ChartState.difference(chart, fleet, false)
                     .map(what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy))
                     .ifPresent(findings::add);
             if (!ChartReady.nodesTakePods(fleet)) {
