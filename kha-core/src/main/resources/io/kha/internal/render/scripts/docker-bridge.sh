@@ -1,4 +1,5 @@
 # plan: restart Docker with a new bridge; its containers stop
+# effect: restart docker
 # Docker would keep the address of a bridge that exists.
 trap 'systemctl start docker' EXIT
 systemctl reset-failed docker # its unit allows three starts a minute

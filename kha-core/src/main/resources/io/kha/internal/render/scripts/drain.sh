@@ -1,4 +1,5 @@
 # plan: cordon $1 and evict its pods, for at most $3 s
+# effect: drain
 # Cordons this node and evicts its pods, except those of DaemonSets and static ones.
 node=$1 endpoint=$2 seconds=$3 api=$4
 end=$((SECONDS + seconds))

@@ -1,4 +1,5 @@
 # plan: write $1 into the manifest; the apiserver restarts
+# effect: restart kube-apiserver
 # Gives this master's apiserver another list of etcd members.
 servers=$1
 manifest=/etc/kubernetes/manifests/kube-apiserver.yaml

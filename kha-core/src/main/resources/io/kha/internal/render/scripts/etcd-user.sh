@@ -1,4 +1,5 @@
 # plan: restart kubeadm's etcd as the user $1, together with the apiserver
+# effect: restart etcd kube-apiserver
 # The manifest is edited here, because only the host knows the user's numbers, and kubeadm may have written it a moment ago.
 user=$1 mark=$2 manifest=/etc/kubernetes/manifests/etcd.yaml
 uid=$(id -u "$user")

@@ -1,4 +1,5 @@
 # plan: helm $1 of the release $2 in the namespace $3
+# effect: helm-$1 $2
 verb=$1 release=$2 namespace=$3
 shift 3
 trap 'rm -rf /run/kha/charts' EXIT # it has secret values

@@ -1,4 +1,5 @@
 # plan: run $1..
+# effect: none: the host is no node yet
 # Runs kubeadm's join of a master whose kubelet asks the apiserver that it starts itself. That kubelet doubles its pause after each
 # failure, up to half a minute, and so it is restarted once the apiserver is ready.
 follow() {

@@ -1,4 +1,5 @@
 # plan: remove the pods' Docker containers, and restart the kubelet with containerd
+# effect: restart kubelet containerd
 # Moves the kubelet of a drained node from Docker to containerd.
 node=$1 endpoint=$2 socket=$3
 edit() { sed -E "$2" "$1" >"$1.new" && chmod --reference "$1" "$1.new" && sync "$1.new" && mv "$1.new" "$1"; }

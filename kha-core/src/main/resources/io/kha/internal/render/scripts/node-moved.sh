@@ -1,4 +1,5 @@
 # plan: restart kube-proxy and flannel on this node once it has the address $3
+# effect: restart kube-proxy flannel
 # Both read the node's address only when they start. Their DaemonSets make the pods again.
 # shellcheck disable=SC2034 # as_node uses the endpoint
 node=$1 endpoint=$2 address=$3

@@ -1,4 +1,5 @@
 # plan: take $1.. from the copy that was made before kubeadm changed them
+# effect: restart kubelet
 for file; do
   cp -p "/var/lib/kha/before-kubeadm$file" "$file"
   sync "$file" "${file%/*}"

@@ -1,4 +1,5 @@
 # plan: reboot if the update needs that
+# effect: reboot
 # Boots this host again if an update needs that, once for each update.
 noted=/var/lib/kha/rebooted
 needed() {

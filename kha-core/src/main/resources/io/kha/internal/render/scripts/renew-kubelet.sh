@@ -1,4 +1,5 @@
 # plan: have the kubelet use its new certificates, and restart it; pods keep running
+# effect: restart kubelet
 pki=/var/lib/kubelet/pki
 # The kubelet rotates a certificate only if the file of the current one is a link.
 for use; do

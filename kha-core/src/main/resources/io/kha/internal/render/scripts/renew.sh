@@ -1,4 +1,5 @@
 # plan: $3.., and restart the control plane $1
+# effect: restart kube-apiserver kube-controller-manager kube-scheduler
 how=$1 names=$2
 shift 2
 with_own_copy guarded renew_each "$names" "$@"

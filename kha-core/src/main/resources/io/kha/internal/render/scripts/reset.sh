@@ -1,4 +1,5 @@
 # plan: delete pods, kha's units, keys, Kubernetes' files and rules, and a member's data in $1
+# effect: wipe
 # Removes a cluster from this host, and fails with a list of what is left. Programs, packages and images stay.
 # kha defines the functions of reset-scope.sh. $4 says that the plan has warned of etcd's absent data.
 # shellcheck disable=SC2068,SC2154

@@ -1,4 +1,5 @@
 # plan: restart containerd if it runs and takes its configuration; containers run on
+# effect: restart containerd
 state=$(systemctl show -p ActiveState -p KillMode -p NeedDaemonReload containerd.service)
 # With a copy it ran before, and a boot has given it the new files.
 [[ $state = *ActiveState=active* || -d ${kept:-} ]] || exit 0

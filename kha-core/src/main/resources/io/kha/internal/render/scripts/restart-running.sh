@@ -1,4 +1,5 @@
 # plan: restart $1 if it runs
+# effect: restart $1
 systemctl daemon-reload
 state=$(systemctl show -p ActiveState "$1") # is-active cannot tell a stopped unit from a failed question
 [[ $state = *=active || $state = *=reloading ]] || exit 0

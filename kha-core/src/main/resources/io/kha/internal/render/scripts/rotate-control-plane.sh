@@ -1,4 +1,5 @@
 # plan: bring kubeadm's certificates and kubeconfigs to this stage, and restart $3..
+# effect: restart $3..
 names=$1 kubeconfigs=$2
 shift 2
 [ -z "$names" ] || guarded renew_each "$names" renew

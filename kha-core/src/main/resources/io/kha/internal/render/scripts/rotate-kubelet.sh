@@ -1,4 +1,5 @@
 # plan: bring the kubelet's kubeconfig to $1, and restart the kubelet; pods keep running
+# effect: restart kubelet
 stage=$1 keys=$2
 pki=/var/lib/kubelet/pki
 edit /etc/kubernetes/kubelet.conf "$(trusting)"

@@ -1,4 +1,5 @@
 # plan: point the kubeconfigs at $1, and restart the programs that used the former endpoint
+# effect: restart kubelet
 pointed="s|(server: ).*|\1https://$endpoint|"
 within 60 "the API does not answer the node at $endpoint" lease
 for name in admin super-admin kubelet controller-manager scheduler; do

@@ -1,4 +1,5 @@
 # plan: write the settings of kube-proxy, and restart its pods node by node
+# effect: roll kube-proxy
 addon daemonset/kube-proxy || exit 0 # some networks replace kube-proxy
 within 60 'kube-proxy cannot be given its settings' configure_kube_proxy
 version=$(system get configmap kube-proxy -o 'jsonpath={.metadata.resourceVersion}') # spares the pods a second restart

@@ -1,4 +1,5 @@
 # plan: restart the kubelet with the definition's settings, without a drain
+# effect: restart kubelet
 fields=$1 former=$2
 shift 2
 

@@ -1,4 +1,5 @@
 # plan: wait until kube-proxy and CoreDNS run with the images of $1
+# effect: roll kube-proxy CoreDNS
 # shellcheck disable=SC2154 # addons.sh sets these variables
 minutes=$2 by=$3 # kha, or kubeadm if that has given them their images
 
