@@ -1,0 +1,143 @@
+package io.kha.internal.step;
+
+import static io.kha.internal.util.JsonTrees.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Loss;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Looks objects of any kind up in the API, and follows their owners. What the API does not answer is an {@link UnknownRead}. */
+public record LiveObjects(Seen api) {
+    public static final Read.Api CLAIMS = new Read.Api("/api/v1/persistentvolumeclaims");
+
+    /** @param namespace does not count for a kind that belongs to none */
+    public record Name(String apiVersion, String kind, String namespace, String name) {
+        private Read.Api kinds() {
+            return new Read.Api((apiVersion.contains("/") ? "/apis/" : "/api/")
+                    + escaped(apiVersion).replace("%2F", "/"));
+        }
+    }
+
+    /** Those of the objects that exist. Takes two rounds of reads, however many they are. */
+    public Map<Name, JsonNode> of(Collection<Name> names) {
+        var named = names.stream()
+                .filter(name -> !name.name.isEmpty() && !name.apiVersion.isEmpty())
+                .toList();
+        var kinds = answers(named.stream().map(Name::kinds).toList());
+        var paths = new LinkedHashMap<Name, Read.Api>();
+        for (var name : named) {
+            for (var kind : kinds.getOrDefault(name.kinds(), JSON.missingNode()).path("resources")) {
+                var plural = kind.path("name").asText();
+                if (kind.path("kind").asText().equals(name.kind) && !plural.contains("/")) {
+                    var namespace = kind.path("namespaced").asBoolean() ? "/namespaces/" + escaped(name.namespace) : "";
+                    paths.put(
+                            name,
+                            new Read.Api(name.kinds().path() + namespace + "/" + plural + "/" + escaped(name.name)));
+                }
+            }
+        }
+        var objects = answers(paths.values());
+        var found = new LinkedHashMap<Name, JsonNode>();
+        paths.forEach((name, path) -> found.compute(name, (key, none) -> objects.get(path)));
+        return found;
+    }
+
+    /** The volume claims of all namespaces. */
+    public List<JsonNode> claims() {
+        var list = answers(List.of(CLAIMS)).get(CLAIMS);
+        if (list == null) {
+            throw new UnknownRead(Fleet.API, CLAIMS, UnknownRead.Why.UNANSWERED, "HTTP 404");
+        }
+        return Lists.stream(list.path("items")).toList();
+    }
+
+    /** The volume claims that Kubernetes deletes with the objects of these uids, also through owners in between. */
+    public List<Loss> claimsLostWith(Set<String> uids, String step) {
+        var claims = uids.isEmpty() ? List.<JsonNode>of() : claims();
+        var owners = new HashMap<Name, JsonNode>();
+        for (Collection<JsonNode> below = claims; !below.isEmpty(); ) {
+            var above = of(below.stream()
+                    .flatMap(object -> owners(object).stream())
+                    .filter(name -> !owners.containsKey(name))
+                    .toList());
+            owners.putAll(above);
+            below = above.values();
+        }
+        return claims.stream()
+                .filter(claim -> goes(claim, uids, owners, owners.size()))
+                .map(claim -> Loss.of(
+                        Loss.OBJECT,
+                        Fleet.API.name(),
+                        claim.at("/metadata/namespace").asText() + "/PersistentVolumeClaim/"
+                                + claim.at("/metadata/name").asText(),
+                        step,
+                        "the claim is deleted with its owner " + owners(claim).get(0).kind + "/"
+                                + owners(claim).get(0).name + ", and its volume may be too"))
+                .toList();
+    }
+
+    /** An object goes with the last of its owners. {@code depth} ends a circle of owners. */
+    private static boolean goes(JsonNode object, Set<String> uids, Map<Name, JsonNode> live, int depth) {
+        var owners =
+                owners(object).stream().filter(live::containsKey).map(live::get).toList();
+        return depth > 0
+                && !owners.isEmpty()
+                && owners.stream().allMatch(owner -> uids.contains(uid(owner)) || goes(owner, uids, live, depth - 1));
+    }
+
+    /** Without pods: the claim of a pod is an ephemeral volume, which no rollout leaves either. */
+    private static List<Name> owners(JsonNode object) {
+        return Lists.stream(object.at("/metadata/ownerReferences"))
+                .map(owner -> new Name(
+                        owner.path("apiVersion").asText(),
+                        owner.path("kind").asText(),
+                        object.at("/metadata/namespace").asText(),
+                        owner.path("name").asText()))
+                .filter(owner -> !owner.kind.equals("Pod"))
+                .toList();
+    }
+
+    public static String uid(JsonNode object) {
+        return object.at("/metadata/uid").asText();
+    }
+
+    /** Without those that are not found. */
+    private Map<Read.Api, JsonNode> answers(Collection<Read.Api> reads) {
+        var answers = new HashMap<Read.Api, JsonNode>();
+        for (var read : new LinkedHashSet<>(reads)) {
+            try {
+                var answer = api.get(read);
+                if (answer.found()) {
+                    answers.put(read, JSON.readTree(answer.body()));
+                } else if (answer.status() != 404) {
+                    throw new UnknownRead(Fleet.API, read, UnknownRead.Why.UNANSWERED, "HTTP " + answer.status());
+                }
+            } catch (UnknownRead u) {
+                throw u.with(reads);
+            } catch (IOException e) {
+                throw new UnknownRead(Fleet.API, read, UnknownRead.Why.UNANSWERED, "the answer is not JSON");
+            }
+        }
+        return answers;
+    }
+
+    private static String escaped(String word) {
+        return URLEncoder.encode(word, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%3A", ":");
+    }
+}
