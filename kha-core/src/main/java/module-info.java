@@ -31,6 +31,8 @@ module io.kha.core {
             io.kha.k8s,
             io.kha.ssh;
 
+    opens io.kha.internal.recipe.identity to
+            com.fasterxml.jackson.databind;
     opens io.kha.internal.document to
             com.fasterxml.jackson.databind;
 

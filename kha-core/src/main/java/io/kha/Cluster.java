@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.definition.Sources;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.util.Given;
@@ -19,12 +20,18 @@ import java.util.function.UnaryOperator;
  */
 public final class Cluster {
     final Draft draft;
+    final Sources sources;
     private final Derived derived;
     private final List<Problem> warnings;
     private final Map<String, String> dnsNames; // by address
     private final Wording wording;
 
     Cluster(Draft draft, List<Problem> warnings, Map<String, String> dnsNames, Wording wording) {
+        this(draft, warnings, dnsNames, wording, Sources.NONE);
+    }
+
+    Cluster(Draft draft, List<Problem> warnings, Map<String, String> dnsNames, Wording wording, Sources sources) {
+        this.sources = sources;
         this.wording = wording;
         this.dnsNames = Map.copyOf(dnsNames);
         this.draft = draft;

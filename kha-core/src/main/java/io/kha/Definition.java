@@ -132,6 +132,6 @@ public final class Definition {
         var draft = definition.builder().draft();
         var problems = definition.problems(Validation.ofDocument(draft, Instant.now(), wording));
         InvalidClusterException.throwIfInvalid(Shown.plain(name), problems);
-        return new Cluster(draft, problems, Map.of(), wording);
+        return new Cluster(draft, problems, Map.of(), wording, definition.sources());
     }
 }

@@ -31,6 +31,8 @@ public final class Plan {
     private final boolean saved;
     private final int format;
     private final String identity;
+    private final int revision;
+    private final boolean updatesHistory;
 
     private Plan(
             Cluster cluster,
@@ -40,7 +42,11 @@ public final class Plan {
             Collection<String> absent,
             boolean saved,
             int format,
-            String identity) {
+            String identity,
+            int revision,
+            boolean updatesHistory) {
+        this.revision = revision;
+        this.updatesHistory = updatesHistory;
         this.cluster = cluster;
         this.steps = List.copyOf(steps);
         this.problems = List.copyOf(problems);
@@ -67,12 +73,12 @@ public final class Plan {
             int executions,
             Collection<String> absent) {
         var resolved = Resolution.recorded(cluster, Map.of());
-        return new Plan(resolved, steps, problems, executions, absent, false, PlanDocument.FORMAT, "");
+        return new Plan(resolved, steps, problems, executions, absent, false, PlanDocument.FORMAT, "", 0, false);
     }
 
     /**
      * Reads a saved plan. Applying it first plans again, and does at most what the saved plan shows. The apply fails without changing
-     * anything if more is needed now, or if the state that a decision was based on has changed. After an apply that failed or was
+     * anything if more is needed now, if the state that a decision was based on has changed, or if another apply has ended since. After an apply that failed or was
      * cancelled, apply the same document again, or the saved remaining plan, to do the rest.
      *
      * @param cluster the cluster as it was planned; the document does not contain it, but has the addresses that its DNS names had
@@ -93,7 +99,9 @@ public final class Plan {
                 document.absent(),
                 true,
                 document.format(),
-                document.identity());
+                document.identity(),
+                document.revision(),
+                document.updatesHistory());
     }
 
     /**
@@ -116,6 +124,8 @@ public final class Plan {
                         format,
                         cluster.name(),
                         identity,
+                        revision,
+                        updatesHistory,
                         Resolution.addresses(cluster),
                         PlanDocument.destroys(steps),
                         executions,
@@ -127,7 +137,8 @@ public final class Plan {
 
     /** Returns a plan with other steps and problems, for the same cluster and with the same identity and format. It is not a saved plan. */
     public Plan with(List<PlannedStep> steps, List<Problem> problems, int executions) {
-        return new Plan(cluster, steps, problems, executions, absent, false, format, identity);
+        return new Plan(
+                cluster, steps, problems, executions, absent, false, format, identity, revision, updatesHistory);
     }
 
     /**
@@ -137,7 +148,39 @@ public final class Plan {
      */
     public Plan withIdentity(String identity) {
         Objects.requireNonNull(identity, "identity");
-        return new Plan(cluster, steps, problems, executions, absent, saved, PlanDocument.FORMAT, identity);
+        return new Plan(
+                cluster,
+                steps,
+                problems,
+                executions,
+                absent,
+                saved,
+                PlanDocument.FORMAT,
+                identity,
+                revision,
+                updatesHistory);
+    }
+
+    /** Returns this plan with another {@link #revision()} and {@link #updatesHistory()}. */
+    public Plan withRevision(int revision, boolean updatesHistory) {
+        return new Plan(
+                cluster, steps, problems, executions, absent, saved, format, identity, revision, updatesHistory);
+    }
+
+    /**
+     * The number of the last {@link Revision} that this plan builds on: once a later one has ended, the plan changes nothing. A newest
+     * revision that has not ended does not count, since it may still end. 0 if there is none, and before {@linkplain #format() format} 3.
+     */
+    public int revision() {
+        return revision;
+    }
+
+    /**
+     * Whether an apply of this plan writes to the cluster's history. A plan without steps does so if a master lacks its definition, as in a
+     * cluster of an earlier version of kha.
+     */
+    public boolean updatesHistory() {
+        return updatesHistory;
     }
 
     /**
@@ -148,7 +191,7 @@ public final class Plan {
         return identity.isEmpty() ? Optional.empty() : Optional.of(identity);
     }
 
-    /** The format that {@link #toJson()} writes: 2, or 1 if an earlier version of kha saved this plan. */
+    /** The format that {@link #toJson()} writes: 3, or 1 or 2 if an earlier version of kha saved this plan. */
     public int format() {
         return format;
     }

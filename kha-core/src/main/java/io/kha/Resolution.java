@@ -127,7 +127,8 @@ final class Resolution {
             names.put(address, host.address());
         }
         UnaryOperator<Host> change = host -> resolved.getOrDefault(host, host);
-        return checked(cluster.draft.withHosts(change), names, cluster.wording());
+        var checked = checked(cluster.draft.withHosts(change), names, cluster.wording());
+        return new Cluster(checked.draft, checked.warnings(), names, cluster.wording(), cluster.sources);
     }
 
     /** Makes a cluster of settings that pass the checks, before or after its DNS names are resolved. */

@@ -137,6 +137,7 @@ record ContentCodec<T>(
     }
 
     private static Optional<byte[]> bytes(String kind, String name, Value value, ReadContext context) {
+        context.named(value, name);
         switch (kind) {
             case "file" -> {
                 return Scalars.PATH.read(value, "file: ca.key", context).flatMap(path -> {

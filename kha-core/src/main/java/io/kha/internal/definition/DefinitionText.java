@@ -44,6 +44,11 @@ public final class DefinitionText {
         return builder;
     }
 
+    /** Returns how the text names its files and secrets. */
+    public Sources sources() {
+        return context.sources;
+    }
+
     /** Returns the problems of the text and those that the model's checks found, with their lines, in the order of the text. */
     public List<Problem> problems(List<Problem> model) {
         return context.all(model);

@@ -76,9 +76,12 @@ record ManifestCodec<T>(
     public Object write(T value, String where, SecretReferences references) {
         var given = manifest.apply(value);
         if (!given.source().isEmpty()) {
-            return given.source();
+            return given.isFromUrl() ? given.source() : references.path(where, given.source());
         }
         var secret = secret(given);
+        if (secret.isPresent() && references.withholds()) {
+            return NormalForm.WITHHELD;
+        }
         if (secret.isPresent()) {
             throw new KhaException(where + " cannot be written: " + secret.get()
                     + ": put the manifest into a file, and give that file to " + setter);

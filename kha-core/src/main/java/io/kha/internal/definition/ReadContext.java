@@ -23,6 +23,7 @@ final class ReadContext {
     private record Found(Position position, Problem problem) {}
 
     final Wording wording;
+    final Sources sources = new Sources(new HashMap<>(), new HashMap<>());
     private final Function<String, Path> paths;
     private final Optional<Function<String, Secret>> secrets;
     private final List<Found> found = new ArrayList<>();
@@ -43,8 +44,16 @@ final class ReadContext {
         this.secrets = secrets;
     }
 
-    Path path(String text) {
-        return paths.apply(text);
+    Path path(Value value, String text) {
+        var path = text.startsWith("~/") ? Environment.expanded(Path.of(text)) : paths.apply(text);
+        named(value, text);
+        sources.paths().put(path.toAbsolutePath().toString(), text);
+        return path;
+    }
+
+    /** Remembers the name of a file, a variable or a secret. */
+    void named(Value value, String name) {
+        sources.names().put(value.where(), name);
     }
 
     Optional<Function<String, Secret>> secrets() {

@@ -93,10 +93,7 @@ final class Scalars {
     private static Optional<Path> path(Value.Scalar scalar, ReadContext context) {
         var text = scalar.text().strip();
         try {
-            if (text.startsWith("~/")) {
-                return Optional.of(Environment.expanded(Path.of(text)));
-            }
-            return text.isEmpty() ? Optional.empty() : Optional.of(context.path(text));
+            return text.isEmpty() ? Optional.empty() : Optional.of(context.path(scalar, text));
         } catch (InvalidPathException e) {
             return Optional.empty();
         }
@@ -189,7 +186,8 @@ final class Scalars {
 
         @Override
         public Object write(T value, String where, SecretReferences references) {
-            return writer.write(value);
+            var written = writer.write(value);
+            return value instanceof Path ? references.path(where, written.toString()) : written;
         }
 
         @Override

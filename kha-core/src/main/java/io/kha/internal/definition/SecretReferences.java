@@ -7,4 +7,14 @@ import java.util.Map;
 public interface SecretReferences {
     /** Returns the reference to the secret of a setting, such as {@code {file: ca.key}}. */
     Map<String, String> of(String where);
+
+    /** Returns what to write for a path of this machine. */
+    default String path(String where, String absolute) {
+        return absolute;
+    }
+
+    /** Whether a text with secrets is written as {@link NormalForm#WITHHELD}. Otherwise it is refused. */
+    default boolean withholds() {
+        return false;
+    }
 }

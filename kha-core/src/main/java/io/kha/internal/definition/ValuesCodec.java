@@ -52,7 +52,10 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
 
     @Override
     public Object write(Values values, String where, SecretReferences references) {
-        return values.file().<Object>map(Path::toString).or(values::text).orElse(values.mapping());
+        return values.file()
+                .<Object>map(file -> references.path(where, file.toString()))
+                .or(values::text)
+                .orElse(values.mapping());
     }
 
     @Override

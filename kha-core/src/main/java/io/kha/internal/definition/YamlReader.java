@@ -174,6 +174,11 @@ final class YamlReader {
         var text = new Value.Scalar(where, position, content, scalar.getScalarStyle() == ScalarStyle.PLAIN);
         if (SecretRule.hasPrivateKey(text.text())) {
             ContentCodec.refuse(text, context);
+        } else if (text.text().contains(NormalForm.WITHHELD)) {
+            context.error(
+                    text,
+                    "the cluster's history has " + NormalForm.WITHHELD + " here, because the value looks secret",
+                    "write the value that the cluster has in its place");
         } else if (text.plain() && CURLY_QUOTES.matcher(text.text()).matches()) {
             context.error(
                     text, "the quotes are typographic ones, which YAML takes as part of the value", "use \" instead");

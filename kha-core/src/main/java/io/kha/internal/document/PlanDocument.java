@@ -17,6 +17,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.JsonSize;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,9 +34,11 @@ import java.util.function.UnaryOperator;
  * A plan as JSON. Reading refuses documents with unknown, missing, null or duplicate fields: a reader must have seen everything that is
  * applied.
  *
- * @param format the version of the format: 2, or 1, which has neither {@code identity} nor {@code destroys}
+ * @param format the version of the format: 3; or 2, which has nothing of the history; or 1, which also lacks {@code identity} and {@code destroys}
  * @param cluster the name of the cluster
  * @param identity the identity of the cluster; empty if there was no cluster
+ * @param revision the last revision of the cluster's history that the plan builds on
+ * @param updatesHistory whether an apply writes to that history
  * @param addresses the addresses that the hosts' DNS names had; a document without such hosts does not have the field
  * @param destroys what the steps destroy, repeated here for programs that read the document
  * @param executions the number of remote executions that planning took
@@ -47,6 +50,8 @@ public record PlanDocument(
         int format,
         String cluster,
         String identity,
+        int revision,
+        boolean updatesHistory,
         Map<String, String> addresses,
         List<Map<String, String>> destroys,
         int executions,
@@ -54,9 +59,10 @@ public record PlanDocument(
         List<Problem> problems,
         List<PlannedStep> steps) {
     /** The format of new plans. */
-    public static final int FORMAT = 2;
+    public static final int FORMAT = 3;
 
     private static final List<String> SINCE_2 = List.of("identity", "destroys");
+    private static final List<String> SINCE_3 = List.of("revision", "updatesHistory");
     private static final String MORE_HEAP =
             ": check that it is the right file, or give the program more heap with -Xmx";
     static final String TOO_LARGE = "the plan cannot be read: it needs more memory than this program has" + MORE_HEAP;
@@ -95,7 +101,17 @@ public record PlanDocument(
 
     private PlanDocument with(List<PlannedStep> changed) {
         return new PlanDocument(
-                format, cluster, identity, addresses, destroys(changed), executions, absent, problems, changed);
+                format,
+                cluster,
+                identity,
+                revision,
+                updatesHistory,
+                addresses,
+                destroys(changed),
+                executions,
+                absent,
+                problems,
+                changed);
     }
 
     /** Writes the plan in its format, so that a plan of an earlier version is still known as such. */
@@ -106,9 +122,7 @@ public record PlanDocument(
                     ? withSteps(step -> StepLosses.with(step, List.of())).steps
                     : SimilarSteps.shortened(steps);
             tree.putPOJO("destroys", destroys).putPOJO("steps", written); // a tree of them would be ten times as large
-            if (format == 1) {
-                tree.remove(SINCE_2);
-            }
+            tree.remove(lacking(format));
             if (addresses.isEmpty()) {
                 tree.remove("addresses");
             }
@@ -116,6 +130,11 @@ public record PlanDocument(
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** The fields that came after a format. */
+    private static List<String> lacking(int format) {
+        return Lists.concat(format < 2 ? SINCE_2 : List.of(), format < 3 ? SINCE_3 : List.of());
     }
 
     /** Returns the text of a saved plan's file. Plans grow with their hosts, so the heap is the only limit. */
@@ -153,14 +172,18 @@ public record PlanDocument(
             }
             if (format.asInt() < 1 || format.asInt() > FORMAT) {
                 throw new KhaException("the plan has format " + format.asInt()
-                        + ", but this version of kha reads formats 1 and " + FORMAT + ": plan again with this version");
+                        + ", but this version of kha reads formats 1 to " + FORMAT + ": plan again with this version");
             }
             whole(tree, "", remedy);
+            var lacking = lacking(format.asInt());
+            if (lacking.stream().anyMatch(tree::has)) {
+                throw new KhaException(
+                        "the plan cannot be read: format " + format + " does not have the fields " + lacking + remedy);
+            }
+            if (format.asInt() < 3) {
+                ((ObjectNode) tree).put("revision", 0).put("updatesHistory", false);
+            }
             if (format.asInt() == 1) {
-                if (SINCE_2.stream().anyMatch(tree::has)) {
-                    throw new KhaException(
-                            "the plan cannot be read: format 1 does not have the fields " + SINCE_2 + remedy);
-                }
                 ((ObjectNode) tree).put("identity", "").putArray("destroys");
             }
             if (!tree.has("addresses")) {

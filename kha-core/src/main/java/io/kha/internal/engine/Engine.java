@@ -221,11 +221,11 @@ public final class Engine implements AutoCloseable {
     }
 
     private Survey survey(Cluster cluster, Facts facts, Job job) {
-        return new Survey(cluster, connections, facts, job.inventory(), job.identityReads(), api);
+        return new Survey(cluster, connections, facts, job.inventory(), job.identityReads(), job.historyReads(), api);
     }
 
     private Survey survey(Cluster cluster, Facts facts, Inventory inventory) {
-        return new Survey(cluster, connections, facts, inventory, List.of(), api);
+        return new Survey(cluster, connections, facts, inventory, List.of(), List.of(), api);
     }
 
     private Fleet view(Cluster cluster, Facts facts, Inventory inventory) {

@@ -57,6 +57,9 @@ public interface Job {
     /** What is read of the masters to tell which cluster they have. */
     List<Read<?>> identityReads();
 
+    /** What is read of the masters for the cluster's history; empty if the job has nothing to do with it. */
+    List<Read<?>> historyReads();
+
     /** Binds a plan to the cluster that the hosts have. */
     Plan identified(Plan plan, Fleet fleet);
 

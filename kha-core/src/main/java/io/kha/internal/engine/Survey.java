@@ -35,23 +35,26 @@ final class Survey {
     private final Facts facts;
     private final Inventory inventory;
     private final List<Read<?>> identity;
+    private final List<Read<?>> history;
 
     @Nullable
     private final ClusterApi api;
 
-    /** Takes as {@code identity} what is read of masters beside their kubeconfig, to tell whose API that leads to. */
+    /** Takes as {@code identity} what is read of masters beside their kubeconfig, to tell whose API that leads to, and as {@code history} what is always read of them. */
     Survey(
             Cluster cluster,
             Connections connections,
             Facts facts,
             Inventory inventory,
             List<Read<?>> identity,
+            List<Read<?>> history,
             @Nullable ClusterApi api) {
         this.cluster = cluster;
         this.connections = connections;
         this.facts = facts;
         this.inventory = inventory;
         this.identity = identity;
+        this.history = history;
         this.api = api;
     }
 
@@ -80,6 +83,9 @@ final class Survey {
         if (!graph.on(Fleet.API).isEmpty() && cluster.masters().contains(host)) {
             all.add(ADMIN);
             all.addAll(identity);
+        }
+        if (cluster.masters().contains(host)) {
+            all.addAll(history);
         }
         return all;
     }

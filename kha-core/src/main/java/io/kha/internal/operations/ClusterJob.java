@@ -11,6 +11,7 @@ import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.Reviews;
 import io.kha.internal.recipe.WaitedFor;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.ResetRecipe;
 import io.kha.internal.recipe.restore.Restore;
@@ -161,6 +162,15 @@ public record ClusterJob(
         return WaitedFor.by(op, cluster);
     }
 
+    private HistoryRules history() {
+        return new HistoryRules(recipe, inventory);
+    }
+
+    @Override
+    public List<Read<?>> historyReads() {
+        return history().binds() ? History.READS : List.of();
+    }
+
     @Override
     public List<Read<?>> identityReads() {
         return Ownership.READS;
@@ -168,7 +178,7 @@ public record ClusterJob(
 
     @Override
     public Plan identified(Plan plan, Fleet fleet) {
-        return PlanIdentity.identified(plan, recipe, fleet);
+        return history().bound(PlanIdentity.identified(plan, recipe, fleet), fleet);
     }
 
     @Override

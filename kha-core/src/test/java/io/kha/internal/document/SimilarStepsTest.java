@@ -33,7 +33,7 @@ class SimilarStepsTest {
     }
 
     private static String saved(int format, List<PlannedStep> steps) {
-        return new PlanDocument(format, "c", "", Map.of(), List.of(), 0, Set.of(), List.of(), steps).write();
+        return new PlanDocument(format, "c", "", 0, false, Map.of(), List.of(), 0, Set.of(), List.of(), steps).write();
     }
 
     @Test

@@ -286,7 +286,7 @@ class SavedPlanTest {
     @CsvSource(delimiter = '|', textBlock = """
             no JSON at all  | the plan cannot be read (line 1)
             {}              | the text is not a saved plan
-            {"format": 3}   | the plan has format 3, but this version of kha reads formats 1 and 2
+            {"format": 4}   | the plan has format 4, but this version of kha reads formats 1 to 3
             {"format": 1}   | the plan cannot be read
             """)
     void whatIsNoPlanIsRefused(String json, String said) {
@@ -314,7 +314,7 @@ class SavedPlanTest {
         var read = Plan.read(bench.cluster, plan.withIdentity("4f2a").toJson());
         assertEquals(Optional.of("4f2a"), read.identity());
         assertEquals(Optional.of("4f2a"), read.with(List.of(), List.of(), 0).identity());
-        assertEquals(2, read.format());
+        assertEquals(3, read.format());
     }
 
     @Test
@@ -322,7 +322,7 @@ class SavedPlanTest {
         var tree = (ObjectNode) JSON.readTree(saved(CURIOUS));
         tree.put("format", 1);
         assertThrows(KhaException.class, () -> Plan.read(bench.cluster, tree.toString()));
-        tree.remove(List.of("identity", "destroys"));
+        tree.remove(List.of("identity", "destroys", "revision", "updatesHistory"));
         var read = Plan.read(bench.cluster, tree.toString());
         assertEquals(tree, JSON.readTree(read.toJson()));
         var copy = read.with(read.steps(), List.of(), 0);

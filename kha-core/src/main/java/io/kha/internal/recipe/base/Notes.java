@@ -84,6 +84,9 @@ public final class Notes {
     /** The values that the definition's kernel settings had before kha set them. */
     public static final String SYSCTL_FOUND = SETTINGS + "sysctl-found";
 
+    /** On masters: the last applies, with their definitions. */
+    public static final String HISTORY = SETTINGS + "history.json.gz";
+
     /** The definition's ports that kha has opened, each with its firewall. */
     public static final String PORTS_OPENED = SETTINGS + "ports-opened";
     /** Begins the name of a snapshot's folder while a backup is downloaded. */

@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Refuses a stage out of turn, and a rotation that would cut a node or a program off. */
-record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements MaintenanceStep {
+public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements MaintenanceStep {
     private static final String WHERE = "rotation";
 
     /** Flags that replace the files which a rotation changes. */

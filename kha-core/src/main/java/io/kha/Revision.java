@@ -1,0 +1,76 @@
+package io.kha;
+
+import io.kha.internal.recipe.identity.History;
+import io.kha.internal.util.Shown;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+
+/** One apply in a cluster's history, with the definition that it has applied. Immutable. */
+public final class Revision {
+    private final History.Entry entry;
+
+    Revision(History.Entry entry) {
+        this.entry = entry;
+    }
+
+    /** The number of the apply. The first one that was recorded has 1. */
+    public int number() {
+        return entry.number();
+    }
+
+    /** When the apply began, by the clock of the machine that ran it. */
+    public Instant time() {
+        return Instant.parse(entry.began());
+    }
+
+    /** Who has run the apply, as that program has told it. */
+    public String author() {
+        return entry.author();
+    }
+
+    /** The version of kha that has run the apply. */
+    public String khaVersion() {
+        return entry.kha();
+    }
+
+    /** What the apply was: {@code build}, {@code apply} or {@code restore}. Later versions may have others. */
+    public String operation() {
+        return entry.operation();
+    }
+
+    /** Whether the apply has ended with all its steps. If not, it is still running, or it has failed, or was stopped. */
+    public boolean ended() {
+        return entry.ended();
+    }
+
+    /**
+     * The definition as YAML, without secrets, comments and defaults. Paths and references are as its file had them, so write it where that
+     * file was, and read it with {@link Definition#read}.
+     */
+    public String definition() {
+        return entry.definition();
+    }
+
+    /** What the definition needs and the history does not have, such as files and secrets: a few words for each such setting. */
+    public Map<String, String> needs() {
+        return Collections.unmodifiableMap(entry.needs());
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof Revision other && entry.equals(other.entry);
+    }
+
+    @Override
+    public int hashCode() {
+        return entry.hashCode();
+    }
+
+    /** Returns one line without the definition. */
+    @Override
+    public String toString() {
+        return Shown.visible(number() + "  " + time() + "  " + operation() + (ended() ? "" : " (not ended)") + " by "
+                + author() + ", kha " + khaVersion());
+    }
+}

@@ -1,0 +1,182 @@
+package io.kha.internal.definition;
+
+import io.kha.Cluster;
+import io.kha.ConfigFile;
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.Manifests;
+import io.kha.internal.model.ChartValues;
+import io.kha.internal.model.Charts;
+import io.kha.internal.model.Draft;
+import io.kha.internal.util.SecretRule;
+import io.kha.step.Inventory;
+import io.kha.transport.Content;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A definition as a cluster's history has it. Equal definitions have equal forms, whatever their layout and wherever their folder is.
+ *
+ * @param yaml the settings that differ from their defaults. Paths and references are as the document had them, and {@link #WITHHELD}
+ *     stands for each plain value that looks secret
+ * @param contents digests of what the definition takes from files that are not secret: {@code addons.NAME} for a chart or manifests,
+ *     {@code addons.NAME.values}, {@code system.files.PATH}, {@code kubeadm.files.PROGRAM.NAME}, {@code network.manifest}, {@code
+ *     cloudProvider.controller}, and other settings by their names. They are for comparing, and are shown nowhere
+ * @param needs what the text names or lacks, in words, by its setting
+ */
+public record NormalForm(String yaml, Map<String, String> contents, Map<String, String> needs) {
+    /** No definition with this text can be read, so it never becomes a password. */
+    public static final String WITHHELD = "<not-recorded>";
+
+    private static final VarHandle DRAFT = field("draft", Draft.class);
+    private static final VarHandle SOURCES = field("sources", Sources.class);
+
+    /** The fields of a cluster are not public, so that no internal type is in the API. */
+    private static VarHandle field(String name, Class<?> type) {
+        try {
+            return MethodHandles.privateLookupIn(Cluster.class, MethodHandles.lookup())
+                    .findVarHandle(Cluster.class, name, type);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** The form of a cluster whose charts are in this inventory. */
+    public static NormalForm of(Cluster cluster, Inventory inventory) {
+        var draft = (Draft) DRAFT.get(cluster);
+        var named = draft.withHosts(host -> cluster.dnsName(host)
+                .map(name -> new Host(host.name(), name, host.port()))
+                .orElse(host));
+        var writer = new Writer((Sources) SOURCES.get(cluster), contents(cluster, inventory), new TreeMap<>());
+        var yaml = DocumentWriter.yaml(writer.mapping(Settings.CLUSTER.write(named, "", writer), ""));
+        return new NormalForm(yaml, writer.contents, writer.needs);
+    }
+
+    private static Map<String, String> contents(Cluster cluster, Inventory inventory) {
+        var all = new TreeMap<String, String>();
+        for (var chart : Charts.of(cluster)) {
+            Optional.ofNullable(inventory.programs().get(Charts.ARCHIVE + chart.name()))
+                    .filter(archive -> chart.path().isPresent())
+                    .ifPresent(archive -> all.put("addons." + chart.name(), digest(archive)));
+            if (!chart.values().isEmpty()) {
+                all.put("addons." + chart.name() + ".values", digest(Content.of(ChartValues.json(chart.values()))));
+            }
+        }
+        for (var addon : cluster.addons().all()) {
+            if (addon instanceof Manifests manifests) {
+                all.put("addons." + manifests.name(), digest(Content.of(manifests.text())));
+            }
+        }
+        cluster.network().manifest().ifPresent(text -> all.put("network.manifest", digest(Content.of(text))));
+        cluster.cloudProvider()
+                .flatMap(cloud -> cloud.controller())
+                .ifPresent(text -> all.put("cloudProvider.controller", digest(Content.of(text))));
+        addFiles("system.files.", cluster.system().files(), all);
+        Map.of(
+                        "apiserver", Kubeadm.Component.APISERVER,
+                        "controllerManager", Kubeadm.Component.CONTROLLER_MANAGER,
+                        "scheduler", Kubeadm.Component.SCHEDULER)
+                .forEach((key, program) ->
+                        addFiles("kubeadm.files." + key + ".", cluster.kubeadm().files(program), all));
+        return all;
+    }
+
+    private static void addFiles(String prefix, Map<String, ConfigFile> files, Map<String, String> to) {
+        files.forEach((name, file) -> {
+            if (file.content() instanceof Content.Text) {
+                to.put(prefix + name, digest(file.content()));
+            }
+        });
+    }
+
+    private static String digest(Content content) {
+        return content.sha256().substring(0, 16);
+    }
+
+    /** Takes out of a written document what came from elsewhere, and what looks secret. */
+    private record Writer(Sources sources, Map<String, String> contents, Map<String, String> needs)
+            implements SecretReferences {
+        @Override
+        public Map<String, String> of(String where) {
+            return reference(where).orElseGet(() -> {
+                var file = where.replace('/', '_');
+                needs.put(where, "a secret that a program gave; put it into the file " + file);
+                return Map.of("file", file);
+            });
+        }
+
+        @Override
+        public String path(String where, String absolute) {
+            var path = sources.paths().getOrDefault(absolute, absolute);
+            needs.put(where, "the file or folder " + path);
+            return path;
+        }
+
+        @Override
+        public boolean withholds() {
+            return true;
+        }
+
+        private Optional<Map<String, String>> reference(String where) {
+            return Stream.of("file", "env", "secret")
+                    .flatMap(kind -> Stream.ofNullable(sources.names().get(Value.beneath(where, kind)))
+                            .map(name -> {
+                                needs.put(where, (kind.equals("env") ? "the variable " : "the " + kind + " ") + name);
+                                return Map.of(kind, name);
+                            }))
+                    .findFirst();
+        }
+
+        Map<String, Object> mapping(Map<?, ?> given, String where) {
+            var fields = new LinkedHashMap<String, Object>();
+            given.forEach((name, value) -> {
+                var key = name.toString();
+                var file = key.equals("text") ? reference(where) : Optional.<Map<String, String>>empty();
+                if (file.isPresent()) {
+                    fields.putAll(file.get());
+                } else if (key.equals("value")
+                        && value instanceof String text
+                        && SecretRule.variableLooksSecret(String.valueOf(given.get("name")), text)) {
+                    fields.put(key, withheld(Value.beneath(where, key), WITHHELD));
+                } else {
+                    fields.put(key, node(key, value, Value.beneath(where, key)));
+                }
+            });
+            return fields;
+        }
+
+        private Object node(String key, Object value, String where) {
+            if (value instanceof Map<?, ?> map) {
+                return needs.containsKey(where) ? map : mapping(map, where);
+            }
+            if (value instanceof Collection<?> list) {
+                var items = new ArrayList<Object>();
+                list.forEach(item -> items.add(node(key, item, where + "[" + items.size() + "]")));
+                return items;
+            }
+            var text = value.toString();
+            var reference = reference(where);
+            if (reference.isPresent()) {
+                contents.put(where, digest(Content.of(text)));
+                return reference.get();
+            }
+            if (text.equals(WITHHELD) || (SecretRule.looksSecret(key, text) && SecretRule.looksSecret(key, "x"))) {
+                return withheld(where, WITHHELD);
+            }
+            var masked = SecretRule.masked(text);
+            return masked.equals(text) ? value : withheld(where, masked.replace(SecretRule.MASK, WITHHELD));
+        }
+
+        private String withheld(String where, String text) {
+            needs.put(where, "a value that looks secret, in place of " + WITHHELD);
+            return text;
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.kha.internal.recipe.identity;
+
+import static io.kha.internal.util.JsonTrees.JSON;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.kha.Host;
+import io.kha.Secret;
+import io.kha.internal.definition.NormalForm;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * The last applies of a cluster. Each master has them in one compressed file, in which similar definitions take little room. It only
+ * informs: what cannot be read counts as not recorded.
+ *
+ * @param entries the newest first
+ */
+public record History(List<Entry> entries) {
+    public static final History NONE = new History(List.of());
+
+    /** It is no secret, but only such a read gives bytes. */
+    public static final Read.File FILE = Read.secret(Notes.HISTORY);
+
+    /** What has to be read of the masters. */
+    public static final List<Read<?>> READS = Lists.with(Ownership.READS, FILE);
+
+    static final int MOST_ENTRIES = 20;
+    private static final int MOST_BYTES = 128 << 10;
+    private static final int MOST_UNPACKED = 16 << 20;
+
+    /**
+     * One apply. Later releases may add fields.
+     *
+     * @param began as {@link Instant#toString} has it
+     * @param kha the release that has applied it
+     * @param operation {@code build}, {@code apply} or {@code restore}
+     * @param ended false while the run goes on, and for ever if it has failed
+     */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    public record Entry(
+            int number,
+            String began,
+            String author,
+            String kha,
+            String operation,
+            boolean ended,
+            String definition,
+            Map<String, String> contents,
+            Map<String, String> needs) {
+        public Entry {
+            Instant.parse(began);
+            List.of(author, kha, operation, definition).forEach(Objects::requireNonNull);
+            contents = new TreeMap<>(contents);
+            needs = new TreeMap<>(needs);
+        }
+
+        public NormalForm form() {
+            return new NormalForm(definition, contents, needs);
+        }
+
+        public Entry withEnd() {
+            return new Entry(number, began, author, kha, operation, true, definition, contents, needs);
+        }
+    }
+
+    /** What the masters that answer have together, before any change of a plan. */
+    public static History of(Fleet planned) {
+        var fleet = PlannedFleet.unchanged(planned);
+        var all = new TreeMap<Integer, Entry>(Comparator.reverseOrder());
+        var later = BinaryOperator.maxBy(Comparator.comparing(Entry::ended).thenComparing(Entry::began));
+        keepers(fleet).stream()
+                .map(master -> bytes(fleet.seen(master)))
+                .flatMap(Optional::stream)
+                .distinct()
+                .forEach(file -> unpacked(file).entries.forEach(entry -> all.merge(entry.number, entry, later)));
+        return new History(List.copyOf(all.values()));
+    }
+
+    /** The masters that answer and belong to the cluster. A file on any other host is not this cluster's. */
+    public static List<Host> keepers(Fleet fleet) {
+        return fleet.cluster().masters().stream()
+                .filter(master -> Known.orElse(() -> Ownership.isOurs(master, fleet), false))
+                .toList();
+    }
+
+    /** What one host has. */
+    public static History on(Seen seen) {
+        return bytes(seen).map(History::unpacked).orElse(NONE);
+    }
+
+    private static Optional<Secret> bytes(Seen seen) {
+        return Known.orEmpty(() -> Optional.ofNullable(seen.get(FILE).secret()));
+    }
+
+    /** The reverse of {@link #packed}; none if the file is damaged. */
+    public static History unpacked(Secret file) {
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(file.reveal()))) {
+            var entries = JSON.readValue(in.readNBytes(MOST_UNPACKED), new TypeReference<List<Entry>>() {});
+            return entries == null || entries.contains(null) ? NONE : new History(entries);
+        } catch (IOException | DateTimeException e) {
+            return NONE;
+        }
+    }
+
+    public Secret packed() {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(bytes)) {
+            out.write(JSON.writeValueAsBytes(entries));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Secret.of(bytes.toByteArray());
+    }
+
+    public Optional<Entry> newest() {
+        return entries.stream().findFirst();
+    }
+
+    /** The newest apply that has ended. */
+    public Optional<Entry> applied() {
+        return entries.stream().filter(Entry::ended).findFirst();
+    }
+
+    /** With a newer entry, and without the oldest ones that it leaves no room for. The last that has ended always stays. */
+    public History with(Entry entry) {
+        var next = new History(new ArrayList<>(Lists.concat(List.of(entry), entries)));
+        var kept = next.applied().orElse(entry);
+        for (int at = entries.size(); at > 0; at--) {
+            if (next.entries.size() <= MOST_ENTRIES && next.packed().reveal().length <= MOST_BYTES) {
+                break;
+            }
+            if (!next.entries.get(at).equals(kept)) {
+                next.entries.remove(at);
+            }
+        }
+        return next;
+    }
+}
