@@ -173,7 +173,6 @@ final class SampleOperations {
             fleet.host(WORKER.name()).write("/usr/bin/containerd", "containerd 2.1.9");
             add(kha.plan(packaged.with(c -> c.endpoint(Endpoint.vip("10.0.0.9")))));
             add(kha.plan(packaged.with(c -> c.workers(SPARE).leaving(List.of(WORKER)))));
-            add(kha.plan(packaged.with(c -> c.workers(SPARE))));
             add(kha.plan(packaged.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))
                     .patches(Map.of("kube-scheduler.yaml", "{spec: {priority: 1}}"))
                     .auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}")))));

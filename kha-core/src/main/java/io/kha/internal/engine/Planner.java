@@ -52,6 +52,7 @@ final class Planner {
     private final DiffText diffs = new DiffText();
     private final UnansweredReads unanswered = new UnansweredReads();
     private final Map<Graph.Node, UnknownRead> asking = new LinkedHashMap<>();
+    private final Set<Read<?>> forReviews = new HashSet<>();
 
     /** Plans the job's recipe, or the part of it that is given. */
     Planner(Cluster cluster, Job job, Recipe recipe, Facts facts, Survey survey, Instant now) {
@@ -87,6 +88,7 @@ final class Planner {
                 "make the step announce its reads (Step.reads), and ask for the same reads each time")));
         Deadlock.of(cluster, recipe).ifPresent(problems::add);
         nameLosses();
+        facts.forget(Fleet.API, forReviews); // or an apply would read them again whenever it asks the API
     }
 
     private void nameLosses() throws InterruptedException {
@@ -134,7 +136,7 @@ final class Planner {
         return new FleetView(cluster, facts, overlay, job.inventory(), CellBox.PLANNED, now);
     }
 
-    private void pass() {
+    private void pass() throws InterruptedException {
         steps.clear();
         ops.clear();
         unanswered.clear();
@@ -177,8 +179,23 @@ final class Planner {
         }
         problems.addAll(unanswered.problems(unfit));
         var refused = problems.stream().anyMatch(p -> p.severity() == Problem.Severity.ERROR);
-        problems.addAll(job.review(view(null), steps, step -> ops(step).orElseThrow(), refused));
+        problems.addAll(review(refused));
         problems.addAll(closed);
+    }
+
+    /** A review may ask the API for what no step has read. Each round gets an answer or a silence, so this ends. */
+    private List<Problem> review(boolean refused) throws InterruptedException {
+        while (true) {
+            try {
+                return job.review(view(null), steps, step -> ops(step).orElseThrow(), refused);
+            } catch (UnknownRead u) {
+                if (u.why() != UnknownRead.Why.UNASKED || !u.host().equals(Fleet.API)) {
+                    throw u;
+                }
+                survey.read(Map.of(Fleet.API, u.reads()));
+                forReviews.addAll(u.reads());
+            }
+        }
     }
 
     private void decide(Graph.Node node, FleetView fleet, Overlay overlay) {

@@ -32,7 +32,7 @@ public final class Reviews {
     private static final List<Review> OF_EVERY_PLAN = List.of(
             new Review(Topic.FILES_TO_SEND, plan -> NeededFiles.problems(plan.fleet(), plan.steps(), plan.ops())),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
-            new Review(Topic.LEFTOVERS, plan -> RemovedHosts.warnings(plan.fleet(), plan.steps())),
+            new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),
             new Review(Topic.UPGRADE, plan -> RemovedApis.warnings(plan.fleet())),
             new Review(Topic.ADDONS, plan -> AddonsSpared.warnings(plan.fleet())),

@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import io.kha.Host;
 import io.kha.internal.model.IpFamily;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,6 +20,8 @@ public final class PodRoutes {
 
     /** The protocol number that marks kha's routes in the kernel. */
     public static final int PROTOCOL = 107;
+
+    private static final Pattern ROUTE = Pattern.compile("(?m)^(?:\\$ip )?route replace \\S+ via (\\S+) ");
 
     private PodRoutes() {}
 
@@ -64,6 +67,11 @@ public final class PodRoutes {
                 .results()
                 .map(route -> route.group(1))
                 .findFirst();
+    }
+
+    /** The addresses of the nodes to which a program has routes. */
+    public static List<String> addresses(String script) {
+        return ROUTE.matcher(script).results().map(route -> route.group(1)).toList();
     }
 
     /** The unit's text. */

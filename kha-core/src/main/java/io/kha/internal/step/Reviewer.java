@@ -8,7 +8,10 @@ import io.kha.transport.Op;
 import java.util.List;
 import java.util.function.Function;
 
-/** A step that brings refusals or warnings which only the whole plan can tell. It is asked whether or not the plan shows it. */
+/**
+ * A step that brings refusals or warnings which only the whole plan can tell. It is asked whether or not the plan shows it. Of hosts it
+ * knows what steps have read; the API is asked for what it needs.
+ */
 public interface Reviewer {
     Review review();
 

@@ -17,6 +17,18 @@ public final class Known {
         }
     }
 
+    /** What follows from answers, or empty, for a caller that may ask for more: a read that is not asked yet is passed on. */
+    public static <A> Optional<A> asked(Supplier<A> answer) {
+        try {
+            return Optional.of(answer.get());
+        } catch (UnknownRead u) {
+            if (u.why() == UnknownRead.Why.UNASKED) {
+                throw u;
+            }
+            return Optional.empty();
+        }
+    }
+
     /** What follows from answers; empty if one of them is unknown. */
     public static <A> Optional<A> orEmpty(Supplier<Optional<A>> answer) {
         return orElse(answer, Optional.empty());

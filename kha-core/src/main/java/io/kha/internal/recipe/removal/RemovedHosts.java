@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.removal;
 
 import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
@@ -13,6 +14,7 @@ import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -26,14 +28,18 @@ import java.util.stream.Stream;
 
 /**
  * Warns of hosts that were removed from the definition but are still part of the cluster: as nodes, etcd members or peers of
- * keepalived. Uses what other steps have read, and reads nothing itself.
+ * keepalived.
  */
 public final class RemovedHosts {
 
     private RemovedHosts() {}
 
-    /** A warning for each kind of leftover, with the way out. */
-    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+    /** The refusal of a plan that would cut such hosts off; otherwise a warning for each kind of leftover, with the way out. */
+    public static List<Problem> problems(Draft plan) {
+        return ForgottenHosts.refusal(plan).map(List::of).orElseGet(() -> warnings(plan.fleet(), plan.steps()));
+    }
+
+    private static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var all = new ArrayList<Problem>();
         all.addAll(known(() -> nodes(fleet)));
         all.addAll(members(fleet));
@@ -76,7 +82,8 @@ public final class RemovedHosts {
         if (!names.isEmpty()) {
             warnings.add(Problem.warning(
                     cluster.name(),
-                    "these nodes are in the cluster but not in the definition: " + String.join(", ", names),
+                    "these nodes are in the cluster but not in the definition: " + String.join(", ", names)
+                            + (cluster.network().kind() == Cni.Kind.BRIDGE ? "; no route leads to their pods" : ""),
                     wayOut(
                             cluster,
                             names.stream()

@@ -180,6 +180,11 @@ class SimulatedClusterTest {
             kha.apply(kha.plan(cluster)).orThrow();
             fleet.crash(fleet.host("w1"));
             var without = cluster.with(c -> c.workers(List.of()));
+            for (var master : cluster.masters()) { // as earlier releases left it, which did not refuse this definition
+                var host = fleet.host(master.name());
+                host.write("/etc/hosts", host.text("/etc/hosts").replace("10.0.0.11 w1\n", ""));
+                host.write("/var/lib/kha/dropped", "10.0.0.11\n");
+            }
             var plan = kha.plan(without);
             assertTrue(plan.steps().stream().noneMatch(s -> s.id().equals("kube-proxy/ready")), plan::diff);
             kha.apply(plan).orThrow();

@@ -1,0 +1,185 @@
+package io.kha.internal.recipe.removal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Host;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.EtcdInstructions;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.host.HostNames;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.HostsFile;
+import io.kha.internal.render.PodRoutes;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
+import io.kha.step.Fleet;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Refuses a definition that has lost a host which is still a node or a member of etcd. Routes, names, firewalls, load balancers and proxies
+ * all follow from the definition's hosts, so its apply would cut that host off.
+ */
+final class ForgottenHosts {
+    private final Fleet fleet;
+    private final Cluster cluster;
+    private final boolean bridge;
+    /** The names and addresses of the definition's hosts. */
+    private final Set<String> defined;
+    /** Hosts that the masters know and the definition does not: their names by their addresses. */
+    private final Map<String, String> lacking = new TreeMap<>();
+
+    private final Set<String> routed = new HashSet<>();
+
+    private ForgottenHosts(Fleet fleet) {
+        this.fleet = fleet;
+        cluster = fleet.cluster();
+        bridge = cluster.network().kind() == Cni.Kind.BRIDGE;
+        defined = Where.withLeaving(cluster).stream()
+                .flatMap(host -> Stream.of(host.name(), host.address()))
+                .collect(Collectors.toSet());
+        for (var master : fleet.answering(cluster.masters())) {
+            HostsFile.byName(text(master, Names.ETC_HOSTS)).forEach((name, address) -> lacking.put(address, name));
+            // A leaving host loses its name at once, and its routes only after its drain.
+            PodRoutes.addresses(bridge ? text(master, PodRoutes.SCRIPT) : "").stream()
+                    .filter(address -> address.contains(":") == master.address().contains(":"))
+                    .forEach(routed::add);
+        }
+        routed.forEach(address -> lacking.putIfAbsent(address, address));
+        lacking.entrySet().removeIf(host -> defined.contains(host.getKey()) || defined.contains(host.getValue()));
+    }
+
+    /** A restore says itself what becomes of other hosts. */
+    static Optional<Problem> refusal(Draft plan) {
+        var balancers = StepId.ENDPOINT_NGINX.isAmong(plan.steps())
+                || StepId.ENDPOINT_PROXY.isAmong(plan.steps())
+                || StepId.ENDPOINT_PROXY_APISERVERS.isAmong(plan.steps());
+        var concerned =
+                balancers || StepId.HOST_HOSTS.isAmong(plan.steps()) || StepId.NETWORK_BRIDGE.isAmong(plan.steps());
+        if (!concerned || Trait.ENDS_RESTORE.isIn(plan.recipe())) {
+            return Optional.empty();
+        }
+        var hosts = new ForgottenHosts(plan.fleet());
+        return hosts.withoutLine().or(() -> hosts.withoutRole(balancers));
+    }
+
+    /** Nodes that the definition has only as members of etcd. */
+    private Optional<Problem> withoutRole(boolean balancersChange) {
+        var names = cluster.hosts().stream()
+                .filter(host -> !Where.isNode(cluster, host))
+                .filter(host -> routed.contains(host.address())
+                        ? Known.orElse(() -> Roles.isNode(fleet.seen(host)), true)
+                        : balancersChange && Known.orElse(() -> Roles.isMaster(fleet.seen(host)), false))
+                .map(Host::name)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Problem.error(
+                        cluster.name(),
+                        "the apply would cut off nodes that the definition has only as members of etcd: "
+                                + String.join(", ", names),
+                        EtcdInstructions.otherRole(cluster)));
+    }
+
+    private String text(Host master, String path) {
+        return Known.orElse(() -> fleet.seen(master).text(path), "");
+    }
+
+    private Optional<Problem> withoutLine() {
+        var wanted = new HashSet<>(lacking.keySet());
+        wanted.addAll(Known.orElse(this::withUnknownSubnets, Set.of()));
+        if (wanted.isEmpty()) {
+            return Optional.empty();
+        }
+        var members = members();
+        var nodes = Known.asked(() -> ApiLists.items(fleet, ApiLists.NODES));
+        var sure = new TreeMap<String, String>();
+        var unsure = new ArrayList<String>();
+        for (var node : nodes.orElse(List.of())) {
+            if (!isDefined(node)) {
+                ApiLists.addresses(node).stream()
+                        .filter(wanted::contains)
+                        .forEach(address -> sure.put(address, named(ApiLists.name(node), address)));
+            }
+        }
+        lacking.forEach((address, name) -> {
+            if (members.filter(list -> list.mayHave(new Host(name, address, 0), cluster))
+                    .isPresent()) {
+                sure.putIfAbsent(address, named(name, address));
+            } else if (nodes.isEmpty() && mayBeNeeded(address, members.isPresent())) {
+                unsure.add(named(name, address));
+            }
+        });
+        return problem(List.copyOf(sure.values()), unsure);
+    }
+
+    private Optional<Problem> problem(List<String> sure, List<String> unsure) {
+        var parts = new ArrayList<String>();
+        if (!sure.isEmpty()) {
+            parts.add("are still part of the cluster: " + String.join(", ", sure));
+        }
+        if (!unsure.isEmpty()) {
+            parts.add("may still be nodes, which the Kubernetes API does not tell: " + String.join(", ", unsure));
+        }
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Problem.error(
+                        cluster.name(),
+                        "the apply would cut off hosts that are not in the definition, but "
+                                + String.join("; or ", parts),
+                        "put them back into the definition; or to remove them from the cluster, dead or alive, name them in "
+                                + Remedy.LEAVING.in(cluster)));
+    }
+
+    /** Earlier releases have forgotten the subnets of such nodes, so a new node could get one of them. */
+    private Set<String> withUnknownSubnets() {
+        var addresses = new HashSet<String>();
+        if (bridge
+                && fleet.answering(Where.nodes(cluster)).stream().anyMatch(host -> !Roles.isNode(fleet.seen(host)))) {
+            fleet.answering(cluster.masters())
+                    .forEach(master -> addresses.addAll(HostNames.dropped(fleet.seen(master), cluster)));
+        }
+        return addresses;
+    }
+
+    private boolean isDefined(JsonNode node) {
+        return defined.contains(ApiLists.name(node))
+                || ApiLists.addresses(node).stream().anyMatch(defined::contains);
+    }
+
+    /** Without the API. The bridge has a route to each node, so a host without one can only be a member of etcd. */
+    private boolean mayBeNeeded(String address, boolean membersKnown) {
+        return (!bridge || routed.contains(address) || !membersKnown)
+                && Known.orElse(() -> ControlPlane.existing(fleet).isPresent(), true);
+    }
+
+    private Optional<EtcdMembership> members() {
+        return fleet.answering(cluster.etcdMembers()).stream()
+                .flatMap(host ->
+                        Known.orEmpty(
+                                () -> Optional.of(EtcdMember.of(host, fleet).membership(fleet.seen(host))))
+                                .stream())
+                .filter(EtcdMembership::known)
+                .findFirst();
+    }
+
+    private static String named(String name, String address) {
+        return name.equals(address) ? address : name + " (" + address + ")";
+    }
+}
