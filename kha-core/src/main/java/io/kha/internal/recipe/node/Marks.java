@@ -8,6 +8,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.recipe.workloads.MarkLosses;
 import io.kha.internal.releases.Release;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -127,6 +128,14 @@ public final class Marks {
     /** The taints that the node is to get. */
     List<Taint> newTaints() {
         return newTaints;
+    }
+
+    MarkLosses losses(Host host) {
+        ObjectNode after = node.deepCopy();
+        var labels = after.withObject("/metadata/labels");
+        newLabels.forEach(labels::put);
+        labels.remove(droppedLabels);
+        return new MarkLosses(host, node, after, newTaints);
     }
 
     /** What the node lacks, in words. */

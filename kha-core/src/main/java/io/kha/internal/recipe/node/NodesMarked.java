@@ -2,6 +2,7 @@ package io.kha.internal.recipe.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
@@ -9,6 +10,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
@@ -27,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Gives nodes the labels and taints of their pools, lets masters run pods or not, and removes what an earlier definition has set. */
-public final class NodesMarked extends FixedReadsStep implements MaintenanceStep, Reviewer {
+public final class NodesMarked extends FixedReadsStep implements MaintenanceStep, Destructive, Reviewer {
     private static final String UNKNOWN = "the labels and taints that the node has then";
 
     private final boolean restoring;
@@ -118,6 +120,34 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                 "application/json-patch+json",
                 patch,
                 Map.of(ApiLists.NODES, Op.Unsettled.UNSETTLED));
+    }
+
+    /** A restore replaces today's pods anyway. */
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        return restoring ? List.of() : Known.asked(() -> knownLosses(fleet)).orElseGet(() -> unknownLosses(fleet));
+    }
+
+    private List<Loss> knownLosses(Fleet fleet) {
+        var nodes = ApiLists.nodes(fleet);
+        return Where.nodes(fleet.cluster()).stream()
+                .flatMap(host -> differences(host, nodes, fleet).stream()
+                        .flatMap(marks -> marks.losses(host).of(id(), fleet).stream()))
+                .toList();
+    }
+
+    /** Without pools, the step is there for the masters' own label and taint, which end no pod. */
+    private List<Loss> unknownLosses(Fleet fleet) {
+        return fleet.answering(Where.nodes(fleet.cluster())).stream()
+                .filter(host -> !fleet.cluster().pools().isEmpty() && Roles.isNode(fleet.seen(host)))
+                .map(
+                        host -> Loss.of(
+                                Loss.UNKNOWN,
+                                host.name(),
+                                host.name(),
+                                id(),
+                                "the Kubernetes API does not answer, so the plan cannot tell whether the node's labels or taints change and end pods"))
+                .toList();
     }
 
     @Override

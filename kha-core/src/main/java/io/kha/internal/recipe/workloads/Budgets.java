@@ -9,6 +9,7 @@ import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds PodDisruptionBudgets that allow no eviction even when all their pods are well. */
 public final class Budgets {
@@ -73,7 +74,16 @@ public final class Budgets {
             case "In" -> among;
             case "NotIn" -> !among;
             case "Exists" -> !label.isMissingNode();
+            case "Gt" -> compared(label, expression.at("/values/0")) > 0;
+            case "Lt" -> compared(label, expression.at("/values/0")) < 0;
             default -> label.isMissingNode();
         };
+    }
+
+    /** What is no number is neither greater nor less. */
+    private static int compared(JsonNode label, JsonNode value) {
+        return Stream.of(label, value).allMatch(number -> number.asText().matches("-?\\d{1,18}"))
+                ? Long.compare(Long.parseLong(label.asText()), Long.parseLong(value.asText()))
+                : 0;
     }
 }

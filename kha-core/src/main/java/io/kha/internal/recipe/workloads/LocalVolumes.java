@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
@@ -76,20 +77,33 @@ final class LocalVolumes {
 
     private record Lost(String node, String volume, String claim, String path) {}
 
+    /** @param terms those of its node affinity */
+    record Claimed(String name, String claim, String path, JsonNode terms) {}
+
+    static List<Claimed> claimed(Fleet fleet) {
+        return FleetCache.get(fleet, ALL, () -> ApiLists.items(fleet, ALL).stream()
+                .filter(volume ->
+                        volume.path("spec").has("claimRef") && !source(volume).isMissingNode())
+                .map(volume -> new Claimed(
+                        ApiLists.name(volume),
+                        volume.at("/spec/claimRef/namespace").asText() + "/"
+                                + volume.at("/spec/claimRef/name").asText(),
+                        source(volume).path("path").asText(),
+                        volume.at("/spec/nodeAffinity/required/nodeSelectorTerms")))
+                .toList());
+    }
+
+    private static JsonNode source(JsonNode volume) {
+        var spec = volume.path("spec");
+        return spec.has("local") ? spec.path("local") : spec.path("hostPath");
+    }
+
     private List<Lost> lost() {
         var losses = new ArrayList<Lost>();
-        for (var volume : ApiLists.items(fleet, ALL)) {
-            var spec = volume.path("spec");
-            var source = spec.has("local") ? spec.path("local") : spec.path("hostPath");
-            if (source.isMissingNode() || !spec.has("claimRef")) {
-                continue;
-            }
-            var claim = spec.at("/claimRef/namespace").asText() + "/"
-                    + spec.at("/claimRef/name").asText();
-            var holders = new TreeSet<>(byClaim.getOrDefault(claim, Set.of()));
-            spec.at("/nodeAffinity/required/nodeSelectorTerms").forEach(term -> holders.addAll(selected(term)));
-            holders.forEach(node -> losses.add(new Lost(
-                    node, ApiLists.name(volume), claim, source.path("path").asText())));
+        for (var volume : claimed(fleet)) {
+            var holders = new TreeSet<>(byClaim.getOrDefault(volume.claim(), Set.of()));
+            volume.terms().forEach(term -> holders.addAll(selected(term)));
+            holders.forEach(node -> losses.add(new Lost(node, volume.name(), volume.claim(), volume.path())));
         }
         return losses;
     }
@@ -103,9 +117,14 @@ final class LocalVolumes {
                         .flatMap(value -> byValue.getOrDefault(value.asText(), Set.of()).stream()))
                 .orElseGet(() -> requirements.isEmpty() ? Stream.empty() : nodes.keySet().stream());
         return candidates
-                .filter(name -> requirements.stream()
-                        .allMatch(requirement -> holds(requirement, Objects.requireNonNull(nodes.get(name)))))
+                .filter(name -> selects(term, Objects.requireNonNull(nodes.get(name))))
                 .toList();
+    }
+
+    /** Whether a term of a node affinity selects a node. An empty one selects none. */
+    static boolean selects(JsonNode term, JsonNode node) {
+        var requirements = term.findParents("operator");
+        return !requirements.isEmpty() && requirements.stream().allMatch(requirement -> holds(requirement, node));
     }
 
     private static boolean holds(JsonNode requirement, JsonNode node) {

@@ -5,9 +5,9 @@ import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.FleetCache;
 import io.kha.step.Fleet;
-import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,34 +25,36 @@ public record Workloads(Fleet fleet) {
 
     /** What is lost when the pods of a node are evicted or deleted. */
     public List<Loss> evicted(String step, Host node) {
-        return orUnknown(step, List.of(node), () -> {
-            var losses = new ArrayList<Loss>();
-            var withData = new TreeMap<String, Set<String>>();
-            for (var pod : pods(node.name())) {
-                var namespace = pod.at("/metadata/namespace").asText();
-                var controller = ReadyWorkloads.controller(pod);
-                if (controller.isEmpty()) {
-                    losses.add(Loss.of(
-                            Loss.POD,
-                            node.name(),
-                            namespace + "/" + ApiLists.name(pod),
-                            step,
-                            "the pod is deleted" + (hasEmptyDir(pod) ? " with the data in its emptyDir volumes" : "")
-                                    + ", and no controller creates it again"));
-                } else if (hasEmptyDir(pod)
-                        && !namespace.equals("kube-system")) { // add-ons keep only temporary files there
-                    withData.computeIfAbsent(namespace + "/" + controller.get(), name -> new TreeSet<>())
-                            .add(ApiLists.name(pod));
-                }
+        return orUnknown(step, List.of(node), () -> deleted(step, node, pods(node.name())));
+    }
+
+    static List<Loss> deleted(String step, Host node, List<JsonNode> pods) {
+        var losses = new ArrayList<Loss>();
+        var withData = new TreeMap<String, Set<String>>();
+        for (var pod : pods) {
+            var namespace = pod.at("/metadata/namespace").asText();
+            var controller = ReadyWorkloads.controller(pod);
+            if (controller.isEmpty()) {
+                losses.add(Loss.of(
+                        Loss.POD,
+                        node.name(),
+                        namespace + "/" + ApiLists.name(pod),
+                        step,
+                        "the pod is deleted" + (hasEmptyDir(pod) ? " with the data in its emptyDir volumes" : "")
+                                + ", and no controller creates it again"));
+            } else if (hasEmptyDir(pod)
+                    && !namespace.equals("kube-system")) { // add-ons keep only temporary files there
+                withData.computeIfAbsent(namespace + "/" + controller.get(), name -> new TreeSet<>())
+                        .add(ApiLists.name(pod));
             }
-            withData.forEach((name, pods) -> losses.add(Loss.of(
-                    Loss.EMPTY_DIR,
-                    node.name(),
-                    name,
-                    step,
-                    "the data in the emptyDir volumes of " + String.join(", ", pods) + " is deleted")));
-            return losses;
-        });
+        }
+        withData.forEach((name, own) -> losses.add(Loss.of(
+                Loss.EMPTY_DIR,
+                node.name(),
+                name,
+                step,
+                "the data in the emptyDir volumes of " + String.join(", ", own) + " is deleted")));
+        return losses;
     }
 
     /** The volumes that the cluster loses when these nodes are removed. */
@@ -70,41 +72,40 @@ public record Workloads(Fleet fleet) {
     }
 
     private static List<Loss> orUnknown(String step, List<Host> nodes, Supplier<List<Loss>> losses) {
-        try {
-            return losses.get();
-        } catch (UnknownRead u) {
-            if (u.why() == UnknownRead.Why.UNASKED) {
-                throw u;
-            }
-            return nodes.stream()
-                    .map(
-                            node -> Loss.of(
-                                    Loss.UNKNOWN,
-                                    node.name(),
-                                    node.name(),
-                                    step,
-                                    "the Kubernetes API does not answer, so the plan cannot name the pods and local data that are lost on this node"))
-                    .toList();
-        }
+        return Known.asked(losses).orElseGet(() -> nodes.stream()
+                .map(
+                        node -> Loss.of(
+                                Loss.UNKNOWN,
+                                node.name(),
+                                node.name(),
+                                step,
+                                "the Kubernetes API does not answer, so the plan cannot name the pods and local data that are lost on this node"))
+                .toList());
     }
 
+    /** The same choice as in drain.sh. */
     private List<JsonNode> pods(String node) {
+        return running(node).stream()
+                .filter(pod -> pod.at("/metadata/ownerReferences").findValuesAsText("kind").stream()
+                        .noneMatch(kind -> kind.contains("DaemonSet")))
+                .toList();
+    }
+
+    List<JsonNode> running(String node) {
         Map<String, List<JsonNode>> byNode =
                 FleetCache.get(fleet, ApiLists.PODS, () -> ApiLists.items(fleet, ApiLists.PODS).stream()
-                        .filter(pod -> isEvicted(pod) && !isProbe(pod))
+                        .filter(pod -> runs(pod) && !isProbe(pod))
                         .collect(Collectors.groupingBy(
                                 pod -> pod.at("/spec/nodeName").asText())));
         return byNode.getOrDefault(node, List.of());
     }
 
-    /** The same choice as in drain.sh. */
-    private static boolean isEvicted(JsonNode pod) {
+    /** Whether a pod has not ended, and is not just the copy of a static pod. */
+    public static boolean runs(JsonNode pod) {
         return !pod.path("metadata").hasNonNull("deletionTimestamp")
                 && !pod.at("/metadata/annotations").has("kubernetes.io/config.mirror")
                 && !Set.of("Succeeded", "Failed")
-                        .contains(pod.at("/status/phase").asText())
-                && pod.at("/metadata/ownerReferences").findValuesAsText("kind").stream()
-                        .noneMatch(kind -> kind.contains("DaemonSet"));
+                        .contains(pod.at("/status/phase").asText());
     }
 
     /** A deep verification that was killed leaves these, and nobody misses them. */

@@ -1,0 +1,91 @@
+package io.kha.internal.recipe.workloads;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Host;
+import io.kha.Loss;
+import io.kha.Taint;
+import io.kha.internal.model.ObjectConditions;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Finds the pods and volumes that a node loses by other labels and new taints.
+ *
+ * @param before the Node as it is
+ * @param after the Node with its new labels
+ */
+public record MarkLosses(Host host, JsonNode before, JsonNode after, List<Taint> newTaints) {
+    public List<Loss> of(String step, Fleet fleet) {
+        var evicting = newTaints.stream()
+                .filter(taint -> taint.effect().equals("NoExecute"))
+                .toList();
+        var relabelled = !before.at("/metadata/labels").equals(after.at("/metadata/labels"));
+        if (evicting.isEmpty() && !relabelled) {
+            return List.of();
+        }
+        var losses = new ArrayList<Loss>();
+        var evicted = new ArrayList<JsonNode>();
+        var unfit = new ArrayList<JsonNode>();
+        for (var pod : new Workloads(fleet).running(host.name())) {
+            if (evicting.stream().anyMatch(taint -> !toleratesForGood(pod, taint))) {
+                evicted.add(pod);
+            } else if (ends(node -> fits(pod, node))) {
+                unfit.add(pod);
+                losses.add(
+                        Loss.of(
+                                Loss.POD,
+                                host.name(),
+                                ObjectConditions.name(pod),
+                                step,
+                                "the node's labels no longer fit the pod's nodeSelector or affinity, so the pod ends when the kubelet restarts, at the latest"));
+            }
+        }
+        losses.addAll(Workloads.deleted(step, host, evicted));
+        Workloads.deleted(step, host, unfit).stream()
+                .filter(loss -> loss.kind().equals(Loss.EMPTY_DIR))
+                .forEach(losses::add);
+        for (var volume : relabelled ? LocalVolumes.claimed(fleet) : List.<LocalVolumes.Claimed>of()) {
+            if (ends(node -> selects(volume.terms(), node))) {
+                losses.add(Loss.of(
+                        Loss.VOLUME,
+                        host.name(),
+                        volume.name(),
+                        step,
+                        "the node's labels no longer fit the volume's affinity, so no new pod reaches the data that the claim "
+                                + volume.claim() + " has in " + volume.path()));
+            }
+        }
+        return losses;
+    }
+
+    private boolean ends(Predicate<JsonNode> fit) {
+        return fit.test(before) && !fit.test(after);
+    }
+
+    private static boolean fits(JsonNode pod, JsonNode node) {
+        var required = pod.at("/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution");
+        return pod.at("/spec/nodeSelector").properties().stream().allMatch(label -> label.getValue()
+                        .equals(node.at("/metadata/labels").path(label.getKey())))
+                && (!required.isObject() || selects(required.path("nodeSelectorTerms"), node));
+    }
+
+    private static boolean selects(JsonNode terms, JsonNode node) {
+        return Lists.stream(terms).anyMatch(term -> LocalVolumes.selects(term, node));
+    }
+
+    /** Kubernetes goes by the first toleration that matches. One with a time only delays the eviction. */
+    private static boolean toleratesForGood(JsonNode pod, Taint taint) {
+        return Lists.stream(pod.at("/spec/tolerations"))
+                .filter(toleration -> List.of("", taint.effect())
+                                .contains(toleration.path("effect").asText(""))
+                        && List.of("", taint.key())
+                                .contains(toleration.path("key").asText(""))
+                        && (toleration.path("operator").asText().equals("Exists")
+                                || toleration.path("value").asText("").equals(taint.value())))
+                .limit(1)
+                .anyMatch(toleration -> !toleration.hasNonNull("tolerationSeconds"));
+    }
+}
