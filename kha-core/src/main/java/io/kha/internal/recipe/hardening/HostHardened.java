@@ -14,6 +14,7 @@ import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -28,7 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes etcd's user, has the kubelet close the benchmark's files at each start, and corrects their modes and owners now. Restarts nothing. */
-public final class HostHardened extends NamedStep {
+public final class HostHardened extends NamedStep implements Reviewer {
     /** Marks a host on which {@link HardeningUndone} has work when the definition drops its hardening. */
     public static final Read.File NOTE = Read.text(Notes.SETTINGS + "hardening");
 
@@ -120,6 +121,11 @@ public final class HostHardened extends NamedStep {
             }
         }
         return Decision.of(String.join("; ", reasons), ops);
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.DISRUPTION, RefusedWorkloads::warnings);
     }
 
     /** The package of Debian makes the same account, and takes one that exists. */
