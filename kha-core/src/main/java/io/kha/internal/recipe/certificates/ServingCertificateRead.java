@@ -32,7 +32,7 @@ public final class ServingCertificateRead extends FixedReadsStep implements Batc
                         "the kubelet has started with an earlier certificate",
                         HostScript.of("set-kubelet", "keep", "")
                                 .restarting(seen.host(), fleet.cluster())
-                                .detached(Duration.ofMinutes(15), ApiLists.DISTURBED),
+                                .detached(Duration.ofMinutes(15), ApiLists.LEASES),
                         new Op.Remove(marker.path()));
     }
 }

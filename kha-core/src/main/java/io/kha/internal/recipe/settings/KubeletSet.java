@@ -102,10 +102,10 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
                 .sorted()
                 .collect(Collectors.joining(" "));
         // It awaits no program: new settings may be what mends a failing kubelet, and it soon tells the kubelet's
-        // errors itself.
+        // errors itself. Pods run on, and it waits for its node, so the plan needs no steps on the API.
         var script = script("set-kubelet", seen, cluster);
         BiFunction<String, List<String>, Op.Exec> call = (fields, flags) ->
-                script.with(List.of(fields, former)).with(flags).detached(Duration.ofMinutes(15), ApiLists.DISTURBED);
+                script.with(List.of(fields, former)).with(flags).detached(Duration.ofMinutes(15), ApiLists.LEASES);
         var renewed = cluster.masters().contains(seen.host()) ? "upload" : "download";
         var all = flags(seen.host(), cluster);
         var flags = due.contains(SettingGroup.KUBELET_FLAGS) ? all : List.<String>of();
