@@ -120,7 +120,7 @@ public final class Cluster {
     }
 
     /**
-     * Returns the host with a name.
+     * Returns the host with a name, or else with that address.
      *
      * @throws NoSuchElementException if the cluster has no such host; the message lists all hosts
      */

@@ -31,6 +31,7 @@ final class Derived {
         return hosts.stream()
                 .filter(h -> h.name().equals(name))
                 .findFirst()
+                .or(() -> hosts.stream().filter(h -> h.address().equals(name)).findFirst())
                 .orElseThrow(() -> new NoSuchElementException("no host \"" + name + "\" in " + cluster + ": " + hosts));
     }
 }

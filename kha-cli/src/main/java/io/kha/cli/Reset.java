@@ -19,7 +19,7 @@ final class Reset extends ChangingCommand {
     @Mixin
     private Absent absent = new Absent();
 
-    @Parameters(paramLabel = "HOST", description = "The names of the hosts to reset.")
+    @Parameters(paramLabel = "HOST", description = "The hosts to reset, by name or address.")
     private List<String> hosts = new ArrayList<>();
 
     // Not the default, so that an empty variable in a script destroys no cluster.
