@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.nodes.PodTraffic;
 import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.remedy.Remedy;
 import io.kha.transport.CommandAnswer;
@@ -83,7 +84,7 @@ final class ProbeFindings {
                     NETWORK,
                     node,
                     "a pod gets no answer from a pod on " + peer + " (" + address + ")",
-                    "open what the pods' network needs between the nodes (flannel's vxlan: UDP port 8472), and check on both"
+                    PodTraffic.advice(cluster.network()) + ", and check on both"
                             + " that the kernel forwards packets and no firewall drops them");
         }
         for (var address : ending("peer", " small", output)) {

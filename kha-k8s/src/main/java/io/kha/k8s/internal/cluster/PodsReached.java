@@ -1,7 +1,10 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.Host;
+import io.kha.internal.nodes.PodTraffic;
+import io.kha.internal.remedy.Remedy;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
@@ -45,9 +48,17 @@ final class PodsReached extends ApiCheck {
                     .ifPresent(answer -> findings.error(
                             node,
                             "pods on this node cannot be reached from " + master + ": " + words(answer),
-                            "open what the pods' network needs between the nodes (flannel's vxlan: UDP port 8472),"
-                                    + " and check that net.ipv4.ip_forward is 1 there")));
+                            remedy(node, cluster))));
         });
+    }
+
+    private static String remedy(String node, Cluster cluster) {
+        var defined =
+                NodesReady.nodes(cluster).stream().anyMatch(host -> host.name().equals(node));
+        return cluster.network().kind() == Cni.Kind.BRIDGE && !defined
+                ? "only the definition's nodes have routes to their pods: add the node, or name it in "
+                        + Remedy.LEAVING.in(cluster)
+                : PodTraffic.advice(cluster.network()) + ", and check that net.ipv4.ip_forward is 1 there";
     }
 
     /** The answer that is none of the pod's. */

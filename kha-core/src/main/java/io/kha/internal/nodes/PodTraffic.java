@@ -1,0 +1,18 @@
+package io.kha.internal.nodes;
+
+import io.kha.Cni;
+
+/** What has to pass between nodes for their pods. */
+public final class PodTraffic {
+    private PodTraffic() {}
+
+    /** The advice where pods of different nodes do not reach each other. */
+    public static String advice(Cni network) {
+        var flannel = network.kind() == Cni.Kind.FLANNEL;
+        if (network.kind() == Cni.Kind.BRIDGE || flannel && network.backend().equals("host-gw")) {
+            return "let packets with the pods' addresses pass between the nodes";
+        }
+        return "open what the pods' network needs between the nodes"
+                + (flannel && network.backend().equals("vxlan") ? " (flannel's vxlan: UDP port 8472)" : "");
+    }
+}
