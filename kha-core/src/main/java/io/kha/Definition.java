@@ -55,7 +55,11 @@ public final class Definition {
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them with line and column
      */
     public static Cluster parse(String text) {
-        return cluster("the definition", text, Path::of, Optional.empty(), Wording.JAVA);
+        return parse(text, Wording.JAVA);
+    }
+
+    static Cluster parse(String text, Wording wording) {
+        return cluster("the definition", text, Path::of, Optional.empty(), wording);
     }
 
     /**

@@ -3,13 +3,12 @@ package io.kha;
 import io.kha.internal.drill.DrillRun;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
-import io.kha.internal.operations.AdoptionRun;
 import io.kha.internal.operations.BackupRun;
 import io.kha.internal.operations.ClusterJob;
 import io.kha.internal.operations.Credentials;
 import io.kha.internal.operations.DeepVerification;
-import io.kha.internal.operations.DiagnosisRun;
 import io.kha.internal.operations.DrillTarget;
+import io.kha.internal.operations.Histories;
 import io.kha.internal.operations.HostCheckRun;
 import io.kha.internal.operations.HostNames;
 import io.kha.internal.operations.Inventories;
@@ -31,7 +30,6 @@ import io.kha.transport.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +116,7 @@ public final class Kha implements AutoCloseable {
         Function<String, List<String>> resolver;
 
         int parallelism = 16;
+        String author = System.getProperty("user.name", "unknown");
         Consumer<RunEvent> listener = event -> {};
         private final List<Check> checks = new ArrayList<>();
 
@@ -139,6 +138,12 @@ public final class Kha implements AutoCloseable {
         /** Sets the client for the Kubernetes API. The default is the recipe's client, otherwise that of the module kha-k8s. */
         public Builder api(ClusterApi api) {
             this.api = Objects.requireNonNull(api, "api");
+            return this;
+        }
+
+        /** Sets who applies, for the {@linkplain Revision#author() history} of clusters. The default is the name of the JVM's user. */
+        public Builder author(String author) {
+            this.author = Objects.requireNonNull(author, "author");
             return this;
         }
 
@@ -238,12 +243,16 @@ public final class Kha implements AutoCloseable {
     public synchronized Plan plan(Cluster cluster, Consumer<? super Event> listener, String... absent) {
         var resolved = resources.resolved(cluster);
         var names = HostNames.of(resolved, absent);
-        return planned(() -> inventories.plan(resolved, listener, files -> ordinary(resolved, files, names)));
+        return planned(() ->
+                inventories.plan(resolved, listener, files -> resources.ordinary(resolved, recipe, files, names)));
     }
 
     /**
      * Reads the definition of a cluster that kubeadm made; {@link Cluster#warnings()} names what the definition lacks. Changes nothing:
      * only the apply of its first plan does.
+     *
+     * <p>A cluster with a {@linkplain #history(Host) history} gives the definition of its newest revision, with relative paths from the
+     * working directory. If that needs secrets, or files that this machine lacks, it is read from the hosts, and a warning says so.
      *
      * @param master any master of the cluster
      * @throws KhaException if the cluster cannot be adopted; the message lists the reasons
@@ -254,11 +263,26 @@ public final class Kha implements AutoCloseable {
 
     /** The same, with this {@link Cluster#wording()}, which also holds for the reasons and warnings. */
     public synchronized Cluster adopt(Host master, Wording wording) {
-        return calls.run(() -> {
-            requireApi();
-            var found = new AdoptionRun(engine, resources.entry(master, wording)).run();
-            return new Cluster(found.cluster().draft, found.warnings(), Map.of(), wording);
-        });
+        return calls.run(() -> Adoption.of(resources, master, wording, this::requireApi));
+    }
+
+    /**
+     * Returns the cluster's last applies with their definitions, the newest first. Changes nothing, and needs no API.
+     *
+     * @throws KhaException if no master answers
+     */
+    public synchronized List<Revision> history(Cluster cluster) {
+        return calls.run(() -> resources.history(cluster));
+    }
+
+    /** The same without a definition, as far as this master knows: one that was absent lacks the applies of that time. */
+    public synchronized List<Revision> history(Host master) {
+        return calls.run(() -> resources.history(master));
+    }
+
+    /** The same from a backup's file, without any host. It is the history of the time when the file was written. */
+    public static List<Revision> history(Backup backup) {
+        return Revision.of(Histories.of(backup));
     }
 
     /** Applies a plan without reporting progress. */
@@ -292,7 +316,7 @@ public final class Kha implements AutoCloseable {
         Problem.requireNone(plan.errors());
         requireApi(); // the plan may have been made elsewhere
         var accepted = HostNames.of(plan.cluster(), absent);
-        if (plan.isEmpty() && !plan.saved()) {
+        if (plan.isEmpty() && !plan.saved() && !plan.updatesHistory()) {
             return new Outcome.Applied(0, 0);
         }
         Supplier<Outcome> run = () -> calls.run(() -> resources.apply(plan, recipe, accepted, listener, cancellation));
@@ -369,14 +393,8 @@ public final class Kha implements AutoCloseable {
     public synchronized Diagnosis diagnose(Cluster cluster, Path file) {
         var resolved = resources.resolved(cluster);
         Objects.requireNonNull(file, "file");
-        var run = new DiagnosisRun(
-                engine,
-                resolved,
-                checks,
-                parts,
-                () -> inventories.read(resolved),
-                () -> ordinary(resolved, inventories.atHand(resolved), Set.of()),
-                Optional.ofNullable(failures.get(resolved.name())));
+        var failure = Optional.ofNullable(failures.get(resolved.name()));
+        var run = resources.diagnosis(resolved, recipe, checks, parts, failure);
         return calls.run(() -> run.into(file));
     }
 
@@ -525,9 +543,7 @@ public final class Kha implements AutoCloseable {
      * Hosts that do not answer are left out. A reset deletes a host's snapshots, so {@link #copy} one first.
      */
     public synchronized List<KeptSnapshot> snapshots(Cluster cluster) {
-        return calls.run(() -> new KeptSnapshots(engine, resources.resolved(cluster)).list(KeptSnapshot::new)).stream()
-                .sorted(Comparator.comparing(KeptSnapshot::taken).reversed())
-                .toList();
+        return calls.run(() -> resources.snapshots(cluster));
     }
 
     /**
@@ -598,10 +614,6 @@ public final class Kha implements AutoCloseable {
     /** The job that applies a definition. */
     private Job job(Cluster cluster, Set<String> absent) throws InterruptedException {
         return ClusterJob.apply(recipe, inventories.fetched(cluster), absent);
-    }
-
-    private Plan ordinary(Cluster cluster, Inventory files, Set<String> absent) throws InterruptedException {
-        return resources.restores().ordinary(cluster, ClusterJob.apply(recipe, files, absent));
     }
 
     private void requireApi() {

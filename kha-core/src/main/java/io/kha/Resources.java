@@ -7,15 +7,23 @@ import io.kha.internal.engine.Job;
 import io.kha.internal.engine.SystemSource;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.operations.ClusterJob;
+import io.kha.internal.operations.DiagnosisRun;
+import io.kha.internal.operations.Histories;
 import io.kha.internal.operations.Inventories;
+import io.kha.internal.operations.KeptSnapshots;
 import io.kha.internal.operations.Restores;
 import io.kha.internal.progress.Screen;
+import io.kha.step.Check;
 import io.kha.step.ClusterApi;
+import io.kha.step.Inventory;
 import io.kha.step.Recipe;
+import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
@@ -25,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** What a {@link Kha} has to close: connections, its own threads, unpacked archives. */
 final class Resources implements AutoCloseable {
     private final Transport transport;
+    private final String author;
     private final Engine engine;
     private final Restores restores;
     private final Consumer<RunEvent> listener;
@@ -34,6 +43,7 @@ final class Resources implements AutoCloseable {
 
     Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api) {
         this.transport = transport;
+        this.author = options.author;
         this.listener = options.listener;
         this.resolver = options.resolver;
         var executor = options.executor;
@@ -84,7 +94,40 @@ final class Resources implements AutoCloseable {
             throw e;
         }
         Runnable idle = progress instanceof Screen screen ? screen::redraw : () -> {};
-        return engine.apply(plan, job, listener.andThen(event -> progress.accept(event.event())), idle, cancellation);
+        return engine.apply(
+                plan, job, author, listener.andThen(event -> progress.accept(event.event())), idle, cancellation);
+    }
+
+    List<Revision> history(Cluster cluster) throws InterruptedException {
+        return Revision.of(Histories.of(engine, resolved(cluster)));
+    }
+
+    List<Revision> history(Host master) throws InterruptedException {
+        return Revision.of(Histories.ofMaster(engine, entry(master, Wording.JAVA)));
+    }
+
+    Plan ordinary(Cluster cluster, Recipe recipe, Inventory files, Set<String> absent) throws InterruptedException {
+        return restores.ordinary(cluster, ClusterJob.apply(recipe, files, absent));
+    }
+
+    DiagnosisRun diagnosis(
+            Cluster cluster, Recipe recipe, List<Check> checks, List<StatusPart> parts, Optional<Failure> failure) {
+        return new DiagnosisRun(
+                engine,
+                cluster,
+                checks,
+                parts,
+                () -> inventories.read(cluster),
+                () -> ordinary(cluster, recipe, inventories.atHand(cluster), Set.of()),
+                failure);
+    }
+
+    /** The newest first. */
+    List<KeptSnapshot> snapshots(Cluster cluster) throws InterruptedException {
+        return new KeptSnapshots(engine, resolved(cluster))
+                .list(KeptSnapshot::new).stream()
+                        .sorted(Comparator.comparing(KeptSnapshot::taken).reversed())
+                        .toList();
     }
 
     Engine engine() {

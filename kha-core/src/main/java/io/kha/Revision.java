@@ -4,14 +4,19 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.util.Shown;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 
-/** One apply in a cluster's history, with the definition that it has applied. Immutable. */
+/** One apply in a cluster's history, with the definition that it has applied. Immutable. See {@link Kha#history(Cluster)}. */
 public final class Revision {
     private final History.Entry entry;
 
     Revision(History.Entry entry) {
         this.entry = entry;
+    }
+
+    static List<Revision> of(History history) {
+        return history.entries().stream().map(Revision::new).toList();
     }
 
     /** The number of the apply. The first one that was recorded has 1. */
@@ -24,7 +29,7 @@ public final class Revision {
         return Instant.parse(entry.began());
     }
 
-    /** Who has run the apply, as that program has told it. */
+    /** Who has run the apply, as {@link Kha.Builder#author} has told it. */
     public String author() {
         return entry.author();
     }

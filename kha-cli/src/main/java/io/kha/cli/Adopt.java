@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "adopt",
-        description = "Writes the definition of a cluster that kubeadm made. Changes nothing there.",
+        description = "Writes the definition of a cluster that kha or kubeadm made. Changes nothing.",
         footer = {"%nExample:", "  kha adopt 10.0.0.11 --file prod.yaml"})
 final class Adopt extends Subcommand {
     @Parameters(paramLabel = "MASTER", description = "The address of any master.")
@@ -37,6 +37,13 @@ final class Adopt extends Subcommand {
         }
         var secrets = new TreeSet<Path>();
         try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
+            var last = kha.history(Host.of(master).port(port)).stream().findFirst();
+            if (last.isPresent()) {
+                Files.writeString(file, last.get().definition(), StandardOpenOption.CREATE_NEW);
+                terminal().out().println("Wrote " + file + " from the cluster's history. Read it, then run kha plan.");
+                terminal().out().print("  revision " + last.get() + "\n" + History.needs(last.get(), terminal()));
+                return Main.DONE;
+            }
             var cluster = kha.adopt(Host.of(master).port(port), Wording.COMMAND);
             cluster.warnings()
                     .forEach(warning -> terminal().err().println(terminal().shown(warning)));

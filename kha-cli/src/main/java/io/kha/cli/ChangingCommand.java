@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.Event;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
@@ -30,8 +31,12 @@ abstract class ChangingCommand extends ClusterCommand {
             return Main.FAILED;
         }
         if (plan.isEmpty()) {
-            // A saved plan fails if the hosts need something by now.
-            var outcome = plan.saved() ? kha.apply(plan) : new Outcome.Applied(0, 0);
+            // A saved plan fails if the hosts need something by now, and the history may lack the definition.
+            var outcome = kha.apply(plan, event -> {
+                if (event instanceof Event.Warned) {
+                    terminal().err().println(event);
+                }
+            });
             boolean done = outcome instanceof Outcome.Applied;
             result(done ? plan.summary() : outcome, () -> document(fields(outcome)));
             return done ? Main.DONE : Main.FAILED;

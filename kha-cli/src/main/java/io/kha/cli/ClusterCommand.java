@@ -74,7 +74,8 @@ abstract class ClusterCommand extends Subcommand {
         var hosts = simulated
                 ? SimulatedFleet.of(cluster)
                 : terminal().hosts().apply(login, terminal().environment());
-        try (var kha = Kha.over(hosts, options -> options.listener(this::heard)
+        try (var kha = Kha.over(hosts, options -> options.author(author())
+                .listener(this::heard)
                 .listener(this::showDownload)
                 .downloadCache(cache.folder(terminal().environment())))) {
             if (simulated && needsCluster()) {
@@ -87,6 +88,11 @@ abstract class ClusterCommand extends Subcommand {
             }
             return exit;
         }
+    }
+
+    private String author() {
+        var given = terminal().environment().getOrDefault("KHA_AUTHOR", "");
+        return given.isBlank() ? System.getProperty("user.name", "unknown") : given;
     }
 
     private void showDownload(RunEvent event) {

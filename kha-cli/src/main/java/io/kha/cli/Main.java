@@ -67,6 +67,7 @@ public final class Main {
                         new Rotate(),
                         new Reset(),
                         new Adopt(),
+                        new History(),
                         new Diagnose(),
                         new TakeOver())
                 .forEach(command -> line.addSubcommand(command.in(terminal)));

@@ -297,17 +297,27 @@ class MainTest {
                 system: {files: {/etc/shop/token: {secret: {file: token}}}}
                 """);
         kha(0, "apply --yes");
+        var recorded = kha(0, "adopt 10.0.0.11 -f ./recorded.yaml").says("revision 1", "the file token");
+        kha(0, "plan -f ./recorded.yaml").says("no changes");
+        var text = Files.readString(folder.resolve("recorded.yaml"));
+        assertEquals(
+                text,
+                kha(0, "history 10.0.0.11 --revision 1 --json")
+                        .json()
+                        .path("definition")
+                        .asText());
+        assertFalse((recorded + text).contains("opensesame"));
+        kha(1, "history --revision 2").says("only [1]");
+
+        fleet.host("ip-10-0-0-11").delete("/var/lib/kha/settings/history.json.gz");
+        kha(0, "history").says("no history");
         var copy = folder.resolve("system.files._etc_shop_token.secret");
         var adopted = kha(0, "adopt 10.0.0.11 -f ./found.yaml").says("/etc/shop/token", copy.getFileName() + "\n");
-        var found = Files.readString(folder.resolve("found.yaml"));
-        assertFalse((adopted + found).contains("opensesame"));
+        assertFalse((adopted + Files.readString(folder.resolve("found.yaml"))).contains("opensesame"));
         Files.writeString(copy, "opensesame");
-        kha(1, "plan -f ./found.yaml").says("remove `existing` or `stacked` from `etcd`");
-        var mended = found.replaceFirst("\netcd:(\n .*)*", "");
-        Files.writeString(folder.resolve("found.yaml"), mended);
-        kha(1, "plan -f ./found.yaml").says("`downloads: {}`");
-        Files.writeString(folder.resolve("found.yaml"), mended + "downloads: {}\n");
         kha(0, "plan --diff -f ./found.yaml").says("no changes");
+        kha(0, "apply").says("no changes");
+        assertEquals(1, kha(0, "history --json").json().size());
     }
 
     @Test

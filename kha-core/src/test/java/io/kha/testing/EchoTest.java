@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Event;
 import io.kha.RunFailedException;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.transport.Content;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -38,7 +39,9 @@ class EchoTest {
         var sent = new ArrayList<Sent>();
         lab.fleet.failAlways(
                 point -> {
-                    if (point.op() != null && point.op().content() instanceof Content.Hidden hidden) {
+                    if (point.op() != null
+                            && !HistoryWrites.is(point.op())
+                            && point.op().content() instanceof Content.Hidden hidden) {
                         var text = new String(hidden.secret().reveal(), StandardCharsets.UTF_8);
                         sent.add(new Sent(point.host(), point.index(), text));
                     }

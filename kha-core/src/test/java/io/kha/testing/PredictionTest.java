@@ -12,6 +12,7 @@ import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Plan;
 import io.kha.Programs;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.transport.Engine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -121,7 +122,11 @@ class PredictionTest {
         var left = new ArrayList<>(foretold);
         var files = new LinkedHashMap<String, Foretold>(); // as the last operation on them leaves them
         var counts = new TreeMap<String, Integer>();
-        for (var done : recording.done()) {
+        var planned = recording.done().stream()
+                .filter(done -> !HistoryWrites.is(done.op()))
+                .toList();
+        assertEquals(3, recording.done().size() - planned.size(), "beside the plan, each master gets the history");
+        for (var done : planned) {
             var facts = Foretold.facts(done.op());
             var known =
                     left.stream().filter(f -> f.foretells(done.place(), facts)).findFirst();
@@ -141,7 +146,7 @@ class PredictionTest {
                 left.stream().map(f -> f.place() + ": " + f.fact("what")).toList(),
                 "foretold, and not done");
         assertEquals(kinds, counts.toString());
-        assertEquals(foretold.size() - left.size(), recording.done().size());
+        assertEquals(foretold.size() - left.size(), planned.size());
 
         var compared = 0;
         for (var file : files.values()) {

@@ -8,6 +8,7 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
@@ -31,7 +32,9 @@ class ResumedPlanTest {
         var whole = Trial.prepared(kind);
         whole.apply().orThrow();
         var operations = new TreeMap<String, Integer>();
-        whole.fleet.log().forEach(e -> operations.merge(e.host(), 1, Integer::sum));
+        whole.fleet.log().stream()
+                .filter(e -> !e.what().contains(HistoryWrites.FILE))
+                .forEach(e -> operations.merge(e.host(), 1, Integer::sum));
         for (int run = 0; run < RUNS; run++) {
             goesOn(kind, operations, new Random(kind.ordinal() * 1000L + run), run % 2 == 0);
         }
@@ -64,7 +67,11 @@ class ResumedPlanTest {
         var json = lab.plan().toJson();
         var first = new int[1];
         lab.fleet.failAt(
-                p -> p.host().equals(host) && p.kind() == Point.Kind.OP && ++first[0] == index, Failure.exit(1, "no"));
+                p -> p.host().equals(host)
+                        && p.kind() == Point.Kind.OP
+                        && !HistoryWrites.is(p.op())
+                        && ++first[0] == index,
+                Failure.exit(1, "no"));
         var name = kind + ", operation " + index + " on " + host;
         var failed = assertInstanceOf(Outcome.Failed.class, apply(lab, json), name);
         var rest = apply(lab, remaining ? failed.remaining().toJson() : json);

@@ -16,6 +16,7 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.Programs;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdClusters;
@@ -128,7 +129,7 @@ class ScenariosTest {
         assertEquals(
                 List.of(),
                 lab.fleet.log().stream()
-                        .filter(e -> !e.host().equals(host.name()))
+                        .filter(e -> !e.host().equals(host.name()) && !e.what().contains(HistoryWrites.FILE))
                         .toList());
         lab.isDone();
     }

@@ -1,6 +1,7 @@
 package io.kha.testing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import java.util.List;
@@ -22,6 +23,7 @@ final class State {
             host.snapshot()
                     .forEach((path, what) ->
                             all.put(host + " " + withoutTime(path), made(path) ? withoutDigest(what) : what));
+            all.remove(host + " " + HistoryWrites.FILE); // it tells of the way, not of the state
             // A set of names, to which each run of set-kubelet appends its own.
             all.computeIfPresent(
                     host + " " + FLAG_NAMES,

@@ -76,7 +76,7 @@ class ReleasedHostsTest {
                 changes.addAll(Set.of("runtime/settings", "runtime/settings-used"));
             }
             assertEquals(changes, steps(plan), plan.diff());
-            var outcome = engine.apply(plan, job, e -> {}, () -> {}, Cancellation.create());
+            var outcome = engine.apply(plan, job, "this test", e -> {}, () -> {}, Cancellation.create());
             assertEquals(Outcome.Applied.class, outcome.getClass(), outcome.toString());
             var second = engine.plan(cluster, job);
             assertEquals(Set.of(), steps(second), second.diff());

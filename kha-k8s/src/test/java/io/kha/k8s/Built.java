@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Programs;
 import io.kha.fixtures.Fleets;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,5 +55,10 @@ final class Built {
     /** A controller that works on the caller's thread. */
     static Kha kha(SimulatedFleet fleet) {
         return Kha.over(fleet, o -> o.executor(Runnable::run));
+    }
+
+    /** Makes the hosts like those of a release that kept no history. */
+    static void withoutHistory(SimulatedFleet fleet) {
+        fleet.hosts().forEach(host -> host.delete(HistoryWrites.FILE));
     }
 }

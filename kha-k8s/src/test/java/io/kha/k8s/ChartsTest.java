@@ -287,6 +287,7 @@ class ChartsTest extends WithSnapshots {
                         .upstream("10.0.0.2", "10.0.0.3:5353")
                         .zone("corp.example", "10.1.0.2")));
         apply(kha.plan(given));
+        Built.withoutHistory(fleet);
         var found = kha.adopt(hosts.get(0));
         var plan = kha.plan(Definition.parse(Definition.toYaml(found)));
         assertTrue(plan.isUpToDate(), plan::diff);
@@ -463,6 +464,7 @@ class ChartsTest extends WithSnapshots {
                 fleet.ask("GET", "/apis/apps/v1/namespaces/kube-system/daemonsets/cilium", "", "")
                         .body());
 
+        Built.withoutHistory(fleet);
         assertEquals(
                 List.of("cilium", "cloud-controller-manager", "shop"),
                 kha.adopt(hosts.get(0)).addons().kept());

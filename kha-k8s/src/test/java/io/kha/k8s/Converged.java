@@ -10,6 +10,7 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.Sample;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;
@@ -70,6 +71,7 @@ final class Converged {
         fleet.failAlways(
                 point -> point.op() != null
                         && point.op().changes()
+                        && !HistoryWrites.is(point.op())
                         && which.test(point.op())
                         && failed.add(point.host() + point.op().describe()),
                 Fault.exit(1, "stumbled"));

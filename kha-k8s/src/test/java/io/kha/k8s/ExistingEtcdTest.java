@@ -298,6 +298,7 @@ class ExistingEtcdTest {
         assertEquals(
                 List.of("adopt/kube-proxy", "adopt/node", "host/identity"),
                 plan.steps().stream().map(step -> step.id()).distinct().toList());
+        Built.withoutHistory(fleet);
         var manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
         host(1).write(manifest, host(1).text(manifest).replace("10.0.0.5:", "10.0.0.8:"));
         says(assertThrows(KhaException.class, () -> kha.adopt(HOSTS.get(0))), "other members of etcd");

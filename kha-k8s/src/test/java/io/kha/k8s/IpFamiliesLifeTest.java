@@ -127,6 +127,7 @@ class IpFamiliesLifeTest {
             worker.write(path, worker.text(path).replace(",10.0.0.11", ""));
             fleet.crash(worker);
             fleet.boot(worker);
+            Built.withoutHistory(fleet);
             says(
                     assertThrows(
                                     KhaException.class,

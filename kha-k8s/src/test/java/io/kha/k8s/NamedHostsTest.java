@@ -119,6 +119,7 @@ class NamedHostsTest {
     @Test
     void adoptionAsksTheResolver() {
         var fleet = Built.fleet(cluster(Layout.STACKED));
+        Built.withoutHistory(fleet);
         var master = Host.of(MASTER, fleet.host(MASTER).address());
         var records = Map.of("entry.example.org", List.of("fd00::1", master.address()));
         try (var kha = Kha.over(

@@ -237,6 +237,7 @@ class NetworkTrapsTest extends WithSnapshots {
             says("restart kube-apiserver", Converged.to(kha, login).diff());
         } else {
             says("HTTPS_PROXY", diff);
+            Built.withoutHistory(fleet);
             assertTrue(kha.adopt(hosts.get(0)).kubeadm().hasApiserverProxy());
             says(
                     "the proxy's password would be in",

@@ -155,6 +155,7 @@ class NodeProxyTest {
             assertTrue(person.contains("server: https://10.0.0.1:6443"));
             var refusal = assertThrows(KhaException.class, () -> kha.joinCommand(THREE, Duration.ofHours(1)));
             assertTrue(refusal.getMessage().contains("a proxy on every node"), refusal::getMessage);
+            Built.withoutHistory(fleet);
             assertEquals(THREE.endpoint(), kha.adopt(HOSTS.get(0)).endpoint());
             assertEquals(List.of(), kha.status(THREE).unknown());
         }

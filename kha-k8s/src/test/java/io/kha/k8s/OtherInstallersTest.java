@@ -147,6 +147,7 @@ class OtherInstallersTest {
         says(kha.rotate(found, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA).errors(), "without certificatesDir");
         host(2).delete("/etc/kubernetes/manifests/nginx-proxy.yml");
         says(kha.verify(found).findings(), "the host's own proxy");
+        Built.withoutHistory(fleet);
         host(0).delete("/etc/kubernetes/pki");
         says(assertThrows(KhaException.class, () -> kha.adopt(HOSTS.get(1))), "ln -s /etc/kubernetes/ssl");
     }

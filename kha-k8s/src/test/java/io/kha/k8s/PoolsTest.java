@@ -341,6 +341,7 @@ class PoolsTest {
     @Test
     void adoptionReadsTheFieldsThatKhaGaveAPool() {
         given(small(Layout.STACKED));
+        Built.withoutHistory(fleet);
         var before = fleet.executions();
         var found = kha.adopt(MASTER);
         var made = new HashMap<>(fleet.executions());

@@ -337,6 +337,7 @@ class SupportPageTest {
             wanted.etcd().existing().ifPresent(etcd -> OutsideEtcd.start(fleet, HOSTS.subList(1, 2)));
             var kha = Built.kha(fleet);
             kha.apply(kha.plan(wanted)).orThrow();
+            Built.withoutHistory(fleet); // from which any cluster is adopted
             return kha;
         });
     }

@@ -24,6 +24,7 @@ import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Fault;
@@ -257,7 +258,9 @@ class UndoRestoreTest {
         var backup = backedUp();
         applied(kha.restore(cluster, backup));
         var saved = Plan.read(cluster, kha.undoRestore(cluster).toJson());
-        fleet.failAt(point -> point.host().equals(host(0).name()) && point.op() != null, Fault.exit(1, "stumbled"));
+        fleet.failAt(
+                point -> point.host().equals(host(0).name()) && point.op() != null && !HistoryWrites.is(point.op()),
+                Fault.exit(1, "stumbled"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(saved));
         kha.apply(saved).orThrow();
         has("later");

@@ -69,9 +69,11 @@ public final class Engine implements AutoCloseable {
     /**
      * Applies a plan. For a saved plan, applies what remains to be done.
      *
+     * @param author who applies, for the cluster's history
      * @param idle runs in every second without an event
      */
-    public Outcome apply(Plan given, Job job, Consumer<RunEvent> listener, Runnable idle, Cancellation cancellation)
+    public Outcome apply(
+            Plan given, Job job, String author, Consumer<RunEvent> listener, Runnable idle, Cancellation cancellation)
             throws InterruptedException {
         var plan = given;
         var reporter = new EventReporter(given.cluster(), id + "-" + ++runs, source::now, listener);
@@ -82,22 +84,33 @@ public final class Engine implements AutoCloseable {
             var planner = planner(given.cluster(), job, recipe, facts);
             var fresh = planner.result(connections.executions() - before);
             var fleet = view(given.cluster(), facts, Inventory.EMPTY);
-            plan = given.with(fresh.steps(), fresh.problems(), fresh.executions());
-            var stale = job.otherCluster(given, fleet).or(() -> SavedPlanCheck.stale(given, fresh, planner));
+            var overtaken = job.overtaken(given, fleet);
+            // Earlier formats do not tell, and of a plan without steps nothing else tells its job.
+            boolean records = given.format() < 3 ? !given.isEmpty() : given.updatesHistory();
+            plan = given.with(fresh.steps(), fresh.problems(), fresh.executions())
+                    .withRevision(given.revision(), records && overtaken.isEmpty());
+            var stale = job.otherCluster(given, fleet)
+                    .or(() -> overtaken.filter(why -> SavedPlanCheck.hasWork(fresh, planner)))
+                    .or(() -> SavedPlanCheck.stale(given, fresh, planner));
             if (stale.isPresent()) {
                 var failure = stale.get();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));
                 return new Outcome.Failed(failure, 0, given);
             }
         }
-        if (plan.isEmpty()) {
+        if (plan.isEmpty() && !plan.updatesHistory()) {
             return new Outcome.Applied(0, 0);
         }
         connections.tasks().begin(idle);
         connections.use(new Handover(plan));
         var facts = UnfitWorkers.asIn(plan, facts(plan.cluster()));
         var survey = survey(plan.cluster(), facts, job);
+        var recorder =
+                new Recorder(plan, job, connections, view(plan.cluster(), facts, Inventory.EMPTY), author, reporter);
         try {
+            if (plan.isEmpty()) {
+                return recorder.alone(survey, facts);
+            }
             return new Runner(
                             plan,
                             job,
@@ -108,7 +121,7 @@ public final class Engine implements AutoCloseable {
                             source::now,
                             reporter,
                             cancellation)
-                    .run();
+                    .run(recorder);
         } finally {
             connections.release();
         }
@@ -125,7 +138,7 @@ public final class Engine implements AutoCloseable {
             throw new KhaException(otherwise + ": "
                     + plan.errors().stream().map(Object::toString).collect(Collectors.joining("; ")));
         }
-        apply(plan, job, event -> {}, () -> {}, Cancellation.create()).orThrow();
+        apply(plan, job, "", event -> {}, () -> {}, Cancellation.create()).orThrow();
     }
 
     /** Gives a listener an event that belongs to the last run. */

@@ -14,6 +14,7 @@ import io.kha.step.Recipe;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -59,6 +60,23 @@ public interface Job {
 
     /** What is read of the masters for the cluster's history; empty if the job has nothing to do with it. */
     List<Read<?>> historyReads();
+
+    /** Refuses a plan that another apply has overtaken. */
+    Optional<Failure> overtaken(Plan plan, Fleet fleet);
+
+    /**
+     * Begins the record of a run; empty if the job keeps none, or if the history has nothing to learn.
+     *
+     * @param fleet the masters, read while they are locked
+     * @param changes whether the run has anything to do
+     */
+    Optional<Recording> recording(Fleet fleet, boolean changes, String author);
+
+    /** What a run leaves in the cluster's history. */
+    interface Recording {
+        /** The write for each master that can keep the history by now. */
+        Map<Host, Op> writes(Fleet fleet, boolean ended);
+    }
 
     /** Binds a plan to the cluster that the hosts have. */
     Plan identified(Plan plan, Fleet fleet);

@@ -11,12 +11,12 @@ import io.kha.step.Fleet;
 import io.kha.transport.Lease;
 import io.kha.transport.TransportException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,40 +37,46 @@ final class Leases {
      * changes in turn, the one that answers suffices. A host that does not answer is silent from now on. The first host is locked alone,
      * and the others together: if two runs start at the same time, one gets the lock, and the other blocks nobody.
      *
+     * @param more further hosts to lock if they answer
      * @return the reason if another run holds a lock, or if the plan does not belong to the recipe; then no host is locked
      */
-    static Optional<Failure> take(Plan plan, Graph graph, Connections connections, Facts facts)
+    static Optional<Failure> take(Plan plan, Graph graph, List<Host> more, Connections connections, Facts facts)
             throws InterruptedException {
         var missing = MissingSteps.refusal(plan, step -> graph.has(step.id()));
         if (missing.isPresent()) {
             return missing;
         }
         var named = plan.steps().stream().map(s -> s.host()).collect(Collectors.toSet());
-        var hosts = new LinkedHashSet<Host>();
+        var hosts = new LinkedHashSet<>(more);
         graph.hosts().stream()
                 .filter(h -> named.contains(h.name()) && !h.equals(Fleet.API))
                 .forEach(hosts::add);
         var groups = groups(plan, graph);
         groups.forEach(group -> hosts.addAll(group.hosts()));
         hosts.removeIf(host -> facts.leftOut(host) != null);
+        return take(hosts, plan.cluster(), connections, facts).or(() -> groups.stream()
+                .filter(Group::most)
+                .flatMap(group -> withoutMajority(group, connections, facts).stream())
+                .findFirst());
+    }
+
+    /** Locks those of some hosts that answer. */
+    static Optional<Failure> take(Collection<Host> hosts, Cluster cluster, Connections connections, Facts facts)
+            throws InterruptedException {
         var failures = new ArrayList<Failure>();
-        var left = inOrder(hosts, plan.cluster()).iterator();
+        var left = inOrder(hosts, cluster).iterator();
         for (int tries = 0; left.hasNext() && failures.isEmpty(); tries++) {
-            take(left.next(), plan.cluster(), connections, facts, failures);
+            take(left.next(), cluster, connections, facts, failures);
             if (tries == ALONE || connections.leases() > 0) {
-                left.forEachRemaining(host -> take(host, plan.cluster(), connections, facts, failures));
+                left.forEachRemaining(host -> take(host, cluster, connections, facts, failures));
             }
             connections.tasks().drain();
-        }
-        if (failures.isEmpty()) {
-            groups.stream().filter(Group::most).forEach(group -> withoutMajority(group, connections, facts)
-                    .ifPresent(failures::add));
         }
         return failures.stream().findFirst();
     }
 
     /** Puts masters first, because most runs lock them. */
-    private static List<Host> inOrder(Set<Host> hosts, Cluster cluster) {
+    private static List<Host> inOrder(Collection<Host> hosts, Cluster cluster) {
         return Stream.concat(cluster.masters().stream().filter(hosts::contains), hosts.stream())
                 .distinct()
                 .toList();

@@ -4,6 +4,7 @@ import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.SecondTry;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,9 +65,12 @@ final class PlanBounds {
 
     /** The forms in which a plan may show an operation. */
     private static List<PlannedOp> forms(Op op, PlannedOp shown) {
-        return op instanceof Op.Exec exec && !exec.whole().equals(exec.argv())
-                ? List.of(PlannedOps.of(exec), PlannedOps.of(largerPart(exec, shown)))
-                : List.of(PlannedOps.of(op));
+        var forms = new ArrayList<>(List.of(PlannedOps.of(op)));
+        if (op instanceof Op.Exec exec && !exec.whole().equals(exec.argv())) {
+            forms.add(PlannedOps.of(largerPart(exec, shown)));
+        }
+        SecondTry.of(op).map(PlannedOps::of).ifPresent(forms::add);
+        return forms;
     }
 
     /** The whole command without the arguments that the plan does not show, if those of this part are left; otherwise the whole. */

@@ -83,13 +83,15 @@ final class Runner {
         this.recovery = new Recovery(plan.cluster(), graph, connections, facts, survey, failure, listener, this::idle);
     }
 
-    Outcome run() throws InterruptedException {
+    Outcome run(Recorder recorder) throws InterruptedException {
         before = connections.executions();
-        Leases.take(plan, graph, connections, facts).ifPresent(failure::of);
+        Leases.take(plan, graph, recorder.keepers(), connections, facts).ifPresent(failure::of);
         if (failure.none()) {
             survey.read(graph);
             apiWasDown = facts.isOutOfReach(Fleet.API);
-            job.otherCluster(plan, view(null)).ifPresent(failure::of);
+            job.otherCluster(plan, view(null))
+                    .or(() -> job.overtaken(plan, view(null)))
+                    .ifPresent(failure::of);
             var overlay = new Overlay(facts);
             var planned = new FleetView(plan.cluster(), facts, overlay, job.inventory(), CellBox.PLANNED, clock.get());
             counter.begin(graph.nodes(), planned, overlay);
@@ -98,6 +100,9 @@ final class Runner {
         if (failure.none()) {
             var now = new LossSurvey(graph, facts, survey, view(null)).of(plan.steps(), lateReads::unreadable);
             LossBounds.refusal(plan, now).ifPresent(failure::of);
+        }
+        if (failure.none() && !cancellation.isCancelled()) {
+            recorder.begin(counter.isAnyDue());
         }
         while (true) {
             advanceAll();
@@ -114,6 +119,7 @@ final class Runner {
                     "the step waits for another step that is not finished on every host",
                     "make every host of the cluster reachable, then plan again");
         }
+        recorder.end(failure.none() && schedule.complete());
         var failed = failure.explained(plan.cluster(), facts, survey);
         var remaining = schedule.remaining(plan, connections.executions() - before, changed);
         if (failed != null) {

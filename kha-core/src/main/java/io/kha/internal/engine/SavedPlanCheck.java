@@ -70,6 +70,14 @@ final class SavedPlanCheck {
                 .or(() -> LossBounds.refusal(saved, now.steps()));
     }
 
+    /** Whether the hosts differ from what a plan made now wants. To wait changes nothing. */
+    static boolean hasWork(Plan now, Planner planner) {
+        return !now.errors().isEmpty()
+                || now.steps().stream()
+                        .flatMap(step -> planner.ops(step).stream())
+                        .anyMatch(ops -> ops.stream().anyMatch(Op::changes));
+    }
+
     private Optional<Failure> refusal(PlannedStep now, List<Op> ops, Planner planner) {
         var before = shown.get(place(now));
         var beyond = bounds.beyond(now.id(), now.host(), ops);

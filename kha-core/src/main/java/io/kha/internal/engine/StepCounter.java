@@ -52,6 +52,11 @@ final class StepCounter {
         return List.of();
     }
 
+    /** Whether any step of the plan was still needed at the beginning. */
+    boolean isAnyDue() {
+        return !due.isEmpty();
+    }
+
     private boolean shown(Graph.Node node) {
         return bounds.shows(node.step().id(), node.host().name());
     }

@@ -11,6 +11,7 @@ import io.kha.internal.adoption.FoundChoices;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.adoption.FoundDefinition;
 import io.kha.internal.adoption.FoundFiles;
+import io.kha.internal.adoption.FoundOwn;
 import io.kha.internal.adoption.FoundPools;
 import io.kha.internal.adoption.Losses;
 import io.kha.internal.adoption.NodeFiles;
@@ -19,6 +20,7 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Remedies;
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.hardening.HostHardened;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.DefinedFiles;
@@ -63,7 +65,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                 host -> host.equals(Fleet.API)
                         ? Lists.concat(FoundCluster.READS, FoundAddons.READS)
                         : Lists.with(
-                                Lists.concat(TimerFiles.SETTINGS, FoundAccess.READS),
+                                Lists.concat(TimerFiles.SETTINGS, FoundAccess.READS, FoundOwn.READS),
                                 Credentials.ADMIN,
                                 Ownership.CLAIM,
                                 DefinedFiles.NOTE,
@@ -115,7 +117,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         if (!claim.isEmpty()) {
             losses.add(Problem.warning(
                     claim,
-                    "kha keeps the cluster already, and a VIP, nginx's settings, a network, programs and encryption keys are not read back",
+                    "kha keeps the cluster already, and the order of the masters, nginx's settings, a network other than the bridge, and programs are not read back",
                     "use the cluster's own definition if you have it"));
         }
         var cluster = FoundDefinition.of(
@@ -124,6 +126,9 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         cluster = FoundChoices.added(cluster, found);
         cluster = FoundAddons.added(cluster, first.seen(Fleet.API), losses::add);
         cluster = FoundAccess.added(cluster, first.seen(master()), losses::add);
+        if (!claim.isEmpty()) {
+            cluster = withOwnEtcd(FoundOwn.added(cluster, first.seen(master()), losses::add), first.seen(master()));
+        }
         cluster = withTimer(cluster, first.seen(master()), losses::add);
         if (!claim.isEmpty()) {
             cluster = withFiles(cluster, first.seen(master()), nodes, losses::add);
@@ -133,9 +138,22 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         return new Result(cluster, losses);
     }
 
+    private Cluster withOwnEtcd(Cluster cluster, Seen master) throws InterruptedException {
+        var members = FoundOwn.members(cluster, master);
+        if (members.isEmpty()) {
+            return cluster;
+        }
+        var formed = Read.file(Notes.ETCD_FORMED);
+        var fleet = engine.read(entry, members, host -> List.of(formed, FoundOwn.UNIT));
+        var member = fleet.seen(fleet.answering(members).stream().findFirst().orElse(members.get(0)));
+        return member.get(formed).exists()
+                ? FoundOwn.withEtcd(cluster, members, member.text(FoundOwn.UNIT.path()))
+                : cluster;
+    }
+
     private static Cluster withTimer(Cluster cluster, Seen master, Consumer<Problem> warnings) {
         var timer = TimerFiles.found(master);
-        if (timer.isPresent() && !cluster.etcd().isStacked()) {
+        if (timer.isPresent() && cluster.etcd().existing().isPresent()) {
             warnings.accept(Problem.warning(
                     "maintenance.snapshots",
                     "the definition has no timer, because it takes etcd for an existing one; the members have "

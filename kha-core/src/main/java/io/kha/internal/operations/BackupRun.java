@@ -14,6 +14,7 @@ import io.kha.internal.recipe.backup.BackupAllowed;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.backup.BackupSnapshot;
 import io.kha.internal.recipe.backup.SavedEtcd;
+import io.kha.internal.recipe.backup.SavedHistory;
 import io.kha.internal.recipe.backup.SavedHostFiles;
 import io.kha.internal.recipe.backup.SnapshotFolder;
 import io.kha.internal.recipe.backup.SnapshotName;
@@ -24,6 +25,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
 import io.kha.internal.remedy.Remedy;
@@ -119,7 +121,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     public long copy(Host master, SnapshotName name) throws InterruptedException {
         var folder = new SnapshotFolder(name.path());
         return made(part -> {
-            var text = read(master, List.of(folder.about())).text(folder.about().path());
+            var first = read(master, List.of(folder.about(), History.FILE));
+            var text = first.text(folder.about().path());
             if (text.isEmpty()) {
                 throw new IOException(master + " does not have " + name.path() + " any more; "
                         + Remedy.SNAPSHOTS.in(cluster) + " lists what is there");
@@ -131,8 +134,9 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
                         Lists.with(cluster.masters(), master).stream()
                                 .distinct()
                                 .toList(),
-                        host -> snapshot.reads(host, cluster));
-                return write(part, snapshot.contents(about, fleet), master, folder);
+                        host -> Lists.concat(snapshot.reads(host, cluster), History.READS));
+                return write(
+                        part, SavedHistory.addedTo(snapshot.contents(about, fleet), History.of(fleet)), master, folder);
             }
             var paths = new ArrayList<String>();
             about.path("keys").forEach(path -> paths.add(path.asText()));
@@ -141,7 +145,11 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             for (var path : paths) {
                 keys.put(path, content(seen, folder.key(path)));
             }
-            return write(part, BackupContents.from(about, name.taken(), keys), master, folder);
+            return write(
+                    part,
+                    SavedHistory.addedTo(BackupContents.from(about, name.taken(), keys), History.on(first)),
+                    master,
+                    folder);
         });
     }
 
@@ -158,6 +166,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     private Fleet read(boolean logs) throws InterruptedException {
         return read(Where.mastersAndEtcd(cluster), host -> {
             var reads = new ArrayList<>(BackupSnapshot.firstReads(new Scope(host, cluster, inventory)));
+            reads.addAll(History.READS);
             if (cluster.etcdMembers().contains(host)) {
                 reads.addAll(RestoreProgress.READS);
                 if (logs) {
@@ -195,7 +204,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
                 SavedHostFiles.addedTo(BackupContents.of(master, fleet), cluster), EtcdStatus.of(status));
         var kept = BackupSnapshot.of(engine.source().random().nextLong(), master, cluster, work);
         carryOut(member, kept);
-        long bytes = write(part, contents, member, kept.folder());
+        long bytes = write(part, SavedHistory.addedTo(contents, History.of(fleet)), member, kept.folder());
         carryOut(member, kept.removed());
         return bytes;
     }

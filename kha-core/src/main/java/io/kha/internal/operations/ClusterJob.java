@@ -172,6 +172,16 @@ public record ClusterJob(
     }
 
     @Override
+    public Optional<Failure> overtaken(Plan plan, Fleet fleet) {
+        return history().overtaken(plan, fleet);
+    }
+
+    @Override
+    public Optional<Recording> recording(Fleet fleet, boolean changes, String author) {
+        return history().recording(fleet, changes, author);
+    }
+
+    @Override
     public List<Read<?>> identityReads() {
         return Ownership.READS;
     }

@@ -1,16 +1,38 @@
 package io.kha.internal.operations;
 
+import io.kha.Failure;
+import io.kha.Host;
 import io.kha.Plan;
 import io.kha.internal.definition.NormalForm;
+import io.kha.internal.engine.Job;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.rotation.RotationAllowed;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Refusal;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
 
 /** What a job has to do with the cluster's history. */
 record HistoryRules(Recipe recipe, Inventory inventory) {
+    private static final String BUILD = "build";
+    private static final String APPLY = "apply";
+
     /** Whether the recipe applies definitions. One of a user's own steps alone does not, and claims no hosts that could keep a history. */
     boolean records() {
         return has(StepId.HOST_IDENTITY);
@@ -39,11 +61,95 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 records() && (!plan.isEmpty() || !isRecorded(fleet)));
     }
 
+    /**
+     * Refuses a plan once a later apply has ended, or once one of another definition has begun after the plan's own. A plan in memory may be
+     * applied twice, so there only other definitions count.
+     */
+    Optional<Failure> overtaken(Plan plan, Fleet fleet) {
+        boolean assembled = plan.format() > 2 && plan.identity().isEmpty() && !plan.updatesHistory(); // by Plan.of
+        if (!binds() || assembled) {
+            return Optional.empty();
+        }
+        return History.of(fleet).entries().stream()
+                .filter(later -> later.number() > plan.revision())
+                // A plan of an earlier release is taken to be older than the history, but not than the cluster or its
+                // data.
+                .filter(later -> plan.format() > 2 || later.operation().equals(APPLY))
+                .filter(later -> later.ended() || later.number() > plan.revision() + 1)
+                .filter(later ->
+                        (later.ended() && plan.saved()) || !later.form().equals(form(fleet)))
+                .findFirst()
+                .map(later -> Refusal.of(
+                        History.keepers(fleet).get(0).name(),
+                        "plan",
+                        Shown.visible("the cluster has changed since the plan was " + (plan.saved() ? "saved" : "made")
+                                + ": revision " + later.number() + " was " + (later.ended() ? "applied" : "begun")
+                                + " by " + later.author() + " at " + later.began()),
+                        "plan again with the current definition, review the difference, then apply the new plan"));
+    }
+
+    /** See {@link Job#recording}. Bare masters take the history of the backup that is restored. */
+    Optional<Job.Recording> recording(Fleet fleet, boolean changes, String author) {
+        if (!records() || (!changes && isRecorded(fleet))) {
+            return Optional.empty();
+        }
+        var restore = Restore.by(recipe);
+        var history = Optional.of(History.of(fleet))
+                .filter(own -> own.newest().isPresent())
+                .or(() -> restore.flatMap(Restore::history))
+                .orElse(History.NONE);
+        if (!changes && current(history, fleet).isPresent()) { // a master has missed it
+            return Optional.of((now, ended) -> writes(history, now));
+        }
+        boolean builds = history.newest()
+                .map(last -> last.operation().equals(BUILD) && !last.ended())
+                .orElseGet(() -> fleet.answering(fleet.cluster().masters()).stream()
+                        .noneMatch(master -> Known.orElse(() -> Roles.isNode(fleet.seen(master)), true)));
+        var form = form(fleet);
+        var entry = new History.Entry(
+                history.newest().map(History.Entry::number).orElse(0) + 1,
+                fleet.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                author,
+                version(),
+                restore.isPresent() ? "restore" : builds ? BUILD : APPLY,
+                false,
+                form.yaml(),
+                form.contents(),
+                form.needs());
+        return Optional.of((now, ended) -> writes(history.with(ended ? entry.withEnd() : entry), now));
+    }
+
+    /** The manifest would tell the version of a program that has packed kha into its own jar. */
+    private static String version() {
+        var properties = new Properties();
+        try (var in = Plan.class.getResourceAsStream("/META-INF/maven/io.kha/kha-core/pom.properties")) {
+            if (in != null) {
+                properties.load(in);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return properties.getProperty("version", "from its sources");
+    }
+
+    private static Map<Host, Op> writes(History history, Fleet fleet) {
+        var write = NeededOps.written(Notes.HISTORY, "0600", Content.of(history.packed()));
+        var writes = new LinkedHashMap<Host, Op>();
+        History.keepers(fleet).forEach(master -> writes.put(master, write));
+        return writes;
+    }
+
+    private NormalForm form(Fleet fleet) {
+        return NormalForm.of(fleet.cluster(), inventory);
+    }
+
+    private Optional<History.Entry> current(History history, Fleet fleet) {
+        return history.newest().filter(it -> it.ended() && it.form().equals(form(fleet)));
+    }
+
     /** Whether each master has this definition as the newest, from an apply that has ended. */
     private boolean isRecorded(Fleet fleet) {
-        var form = NormalForm.of(fleet.cluster(), inventory);
-        var newest =
-                History.of(fleet).newest().filter(it -> it.ended() && it.form().equals(form));
+        var newest = current(History.of(fleet), fleet);
         return newest.isPresent()
                 && History.keepers(fleet).stream()
                         .allMatch(master ->

@@ -7,6 +7,8 @@ import java.util.List;
 
 /** The hosts of one simulated cluster, with a record of who changed what. Thread-safe. */
 final class AuditedHosts {
+    private static final String HISTORY = "/var/lib/kha/settings/history.json.gz";
+
     private final SimulatedFleet fleet;
     private final List<Journal.Entry> entries = new ArrayList<>();
 
@@ -19,6 +21,9 @@ final class AuditedHosts {
     }
 
     synchronized void changed(String writer, String host, Op op) {
+        if (op instanceof Op.WriteFile write && write.path().equals(HISTORY)) {
+            return; // like the lock, it is in no plan
+        }
         var content = op.content();
         var shown = op instanceof Op.Exec exec ? exec.asWhole() : op; // plans show the whole command of a part
         entries.add(new Journal.Entry(writer, host, shown.describe(), content == null ? "" : content.sha256()));

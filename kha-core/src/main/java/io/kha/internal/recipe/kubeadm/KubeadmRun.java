@@ -16,6 +16,7 @@ import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.OlderDocuments;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.SecondTry;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -178,10 +179,11 @@ public record KubeadmRun(String verb, String mark) {
                 ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.START_NO_WAIT));
             }
             var first = exec(seen.host(), cluster, argv(cluster, options, false, false));
-            var again = exec(seen.host(), cluster, argv(cluster, options, true, false));
+            var again = new SecondTry(first).by(exec(seen.host(), cluster, argv(cluster, options, true, false)));
             // A node that has its certificate does not get a second one: kubeadm would refuse its name. A kubelet that
             // boots in the middle of a join fetches it by itself, maybe between plan and apply.
-            var joined = exec(seen.host(), cluster, argv(cluster, options, true, true))
+            var joined = new SecondTry(first)
+                    .by(exec(seen.host(), cluster, argv(cluster, options, true, true)))
                     .partOf(again);
             // A restore gives the first master etcd's data before kubeadm runs.
             var restored = verb.equals("init")

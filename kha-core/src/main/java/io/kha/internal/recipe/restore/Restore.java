@@ -6,15 +6,18 @@ import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.internal.recipe.backup.BackupContents;
+import io.kha.internal.recipe.backup.SavedHistory;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.FrozenWords;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.step.Recipe;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
@@ -41,6 +44,18 @@ import java.util.stream.Stream;
 public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     /** The file with a host's note. */
     public static final Read.File NOTE = Read.text(Notes.RESTORE);
+
+    /** The history that the backup has. */
+    public Optional<History> history() {
+        return backup.map(it -> SavedHistory.in(it.contents()));
+    }
+
+    /** The restore that a recipe carries out. */
+    public static Optional<Restore> by(Recipe recipe) {
+        return recipe.placements().stream()
+                .flatMap(it -> Stream.ofNullable(it.step() instanceof RestoreStage stage ? stage.restore() : null))
+                .findFirst();
+    }
 
     private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{12}-\\d{1,12}\\b");
 

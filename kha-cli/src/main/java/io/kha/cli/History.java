@@ -1,0 +1,105 @@
+package io.kha.cli;
+
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Revision;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "history",
+        description = "Lists the last applies, or prints the definition of one.",
+        footer = {"%nExamples:", "  kha history", "  kha history 10.0.0.11 --revision 7 > earlier.yaml"})
+final class History extends Subcommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "MASTER",
+            description = "The address of any master. Default: those of the definition.")
+    private @Nullable String master;
+
+    @Option(names = "--port", paramLabel = "N", description = "The port of sshd on that master. Default: 22.")
+    private int port = 22;
+
+    @Option(names = "--backup", paramLabel = "FILE", description = "Read a backup's file, and no host.")
+    private @Nullable Path backup;
+
+    @Mixin
+    private BackupKey key = new BackupKey();
+
+    @Option(names = "--revision", paramLabel = "N", description = "Print the definition of this apply.")
+    private @Nullable Integer number;
+
+    @Option(names = "--json", description = "Print the result as JSON, and all else to standard error.")
+    private boolean json;
+
+    @Mixin
+    private Login login = new Login();
+
+    @Override
+    public Integer call() throws IOException {
+        var all = revisions();
+        var out = terminal().out();
+        if (number == null) {
+            var lines = all.stream().map(Revision::toString).collect(Collectors.joining("\n"));
+            out.println(
+                    json
+                            ? ClusterCommand.document(
+                                    all.stream().map(History::fields).toList())
+                            : all.isEmpty() ? "There is no history. It begins with the next apply." : lines);
+            return Main.DONE;
+        }
+        int wanted = number;
+        var revision = all.stream()
+                .filter(each -> each.number() == wanted)
+                .findFirst()
+                .orElseThrow(() -> new KhaException("the history has no revision " + wanted + ", only "
+                        + all.stream().map(Revision::number).toList()));
+        out.print(json ? ClusterCommand.document(fields(revision)) + "\n" : revision.definition());
+        terminal().err().print(needs(revision, terminal()));
+        return Main.DONE;
+    }
+
+    private List<Revision> revisions() throws IOException {
+        if (backup != null && master != null) {
+            throw new KhaException("name a master or a backup, not both");
+        }
+        if (backup != null) {
+            return Kha.history(key.at(backup));
+        }
+        try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
+            return master == null
+                    ? kha.history(definition())
+                    : kha.history(Host.of(master).port(port));
+        }
+    }
+
+    static String needs(Revision revision, Terminal terminal) {
+        return revision.needs().isEmpty()
+                ? ""
+                : revision.needs().entrySet().stream()
+                        .map(need -> terminal.shown("  " + need.getKey() + ": " + need.getValue()) + "\n")
+                        .collect(Collectors.joining("", "The definition needs what the history does not have:\n", ""));
+    }
+
+    private static Map<String, Object> fields(Revision it) {
+        return new TreeMap<>(Map.of(
+                "number", it.number(),
+                "time", it.time().toString(),
+                "author", it.author(),
+                "khaVersion", it.khaVersion(),
+                "operation", it.operation(),
+                "ended", it.ended(),
+                "definition", it.definition(),
+                "needs", it.needs()));
+    }
+}

@@ -1,0 +1,62 @@
+package io.kha;
+
+import io.kha.internal.operations.AdoptionRun;
+import io.kha.internal.operations.Histories;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Finds a running cluster's definition: in its history, or else on its hosts. */
+final class Adoption {
+    private Adoption() {}
+
+    static Cluster of(Resources resources, Host master, Wording wording, Runnable requireApi)
+            throws InterruptedException {
+        var entry = resources.entry(master, wording);
+        var last = Histories.ofMaster(resources.engine(), entry).newest().map(Revision::new);
+        var recorded = last.flatMap(revision -> read(revision, wording));
+        if (recorded.isPresent()) {
+            return recorded.get();
+        }
+        requireApi.run();
+        var found = new AdoptionRun(resources.engine(), entry).run();
+        var better = last.map(revision -> Problem.warning(
+                "history",
+                "this definition is read from the hosts, because that of revision " + revision.number() + " needs "
+                        + needs(revision),
+                "take the definition from the cluster's history, and provide what it needs"));
+        return new Cluster(
+                found.cluster().draft, Lists.concat(better.stream().toList(), found.warnings()), Map.of(), wording);
+    }
+
+    /** Empty if a file is missing, and for one with secrets: no host decides which of this machine's secrets a cluster gets. */
+    private static Optional<Cluster> read(Revision revision, Wording wording) {
+        Cluster cluster;
+        try {
+            cluster = Definition.parse(revision.definition(), wording);
+            Definition.toYaml(cluster); // which refuses secrets
+        } catch (KhaException e) {
+            return Optional.empty(); // the warning names what it needs
+        }
+        var told = Problem.warning(
+                "history",
+                "the definition is that of revision " + revision.number()
+                        + (revision.ended() ? "" : ", whose apply has not ended")
+                        + (revision.needs().isEmpty() ? "" : "; it takes from this machine " + needs(revision)),
+                "read its plan before you apply it");
+        var warnings = revision.ended() && revision.needs().isEmpty() ? List.<Problem>of() : List.of(told);
+        return Optional.of(new Cluster(
+                cluster.draft, Lists.concat(warnings, cluster.warnings()), Map.of(), wording, cluster.sources));
+    }
+
+    private static String needs(Revision revision) {
+        return revision.needs().isEmpty()
+                ? "kha " + Shown.visible(revision.khaVersion())
+                : revision.needs().entrySet().stream()
+                        .map(need -> Shown.visible(need.getValue() + " (" + need.getKey() + ")"))
+                        .collect(Collectors.joining(", "));
+    }
+}

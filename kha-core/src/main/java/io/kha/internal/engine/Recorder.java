@@ -1,0 +1,120 @@
+package io.kha.internal.engine;
+
+import io.kha.Event;
+import io.kha.Host;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.step.Fleet;
+import io.kha.transport.Batch;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import io.kha.transport.Watch;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Writes a run into the cluster's history: before its first change, and after its last. Like the lock, that is no step of a plan. The
+ * history only informs, so a write that fails is a warning.
+ */
+final class Recorder {
+    private static final String STEP = "history";
+
+    private final Plan plan;
+    private final Job job;
+    private final Connections connections;
+    private final Fleet fleet;
+    private final String author;
+    private final Consumer<Event> listener;
+    private final Set<Host> told = new HashSet<>();
+    private Optional<Job.Recording> recording = Optional.empty();
+
+    Recorder(Plan plan, Job job, Connections connections, Fleet fleet, String author, Consumer<Event> listener) {
+        this.plan = plan;
+        this.job = job;
+        this.connections = connections;
+        this.fleet = fleet;
+        this.author = author;
+        this.listener = listener;
+    }
+
+    /** The masters to lock at the beginning, so that two runs do not take the same number. */
+    List<Host> keepers() {
+        return !plan.updatesHistory()
+                ? List.of()
+                : plan.cluster().masters().stream()
+                        .filter(master -> !job.absent().contains(master.name()))
+                        .toList();
+    }
+
+    /** To be called when the masters are locked and read. */
+    void begin(boolean changes) throws InterruptedException {
+        recording = plan.updatesHistory() ? job.recording(fleet, changes, author) : Optional.empty();
+        if (changes) {
+            recording.ifPresent(it -> it.writes(fleet, false).forEach((master, op) -> write(master, op, true)));
+            connections.tasks().drain();
+        }
+    }
+
+    /** After a failure, only masters that the run has claimed since its beginning still lack the record. */
+    void end(boolean applied) throws InterruptedException {
+        recording.ifPresent(it -> it.writes(fleet, applied).forEach((master, op) -> {
+            if (applied || (!told.contains(master) && connections.leased(master) && !connections.lockLost(master))) {
+                write(master, op, applied);
+            }
+        }));
+        connections.tasks().drain();
+    }
+
+    /** Applies a plan without steps, for which only the masters are needed. */
+    Outcome alone(Survey survey, Facts facts) throws InterruptedException {
+        int before = connections.executions();
+        var refusal = Leases.take(keepers(), plan.cluster(), connections, facts);
+        if (refusal.isEmpty()) {
+            var reads = new LinkedHashMap<Host, List<Read<?>>>();
+            plan.cluster().masters().forEach(master -> reads.put(master, job.historyReads()));
+            survey.read(reads);
+            refusal = job.otherCluster(plan, fleet).or(() -> job.overtaken(plan, fleet));
+        }
+        if (refusal.isEmpty()) {
+            begin(false);
+            end(true);
+        }
+        refusal.ifPresent(why -> warn(why.host(), why.said()));
+        return new Outcome.Applied(0, connections.executions() - before);
+    }
+
+    private void write(Host master, Op op, boolean again) {
+        told.add(master);
+        var epoch = connections.epochRetaken(master);
+        connections
+                .tasks()
+                .submit(
+                        master,
+                        () -> connections.execute(master, new Batch(List.of(op), List.of(), epoch.run()), Watch.NONE),
+                        (reply, trouble) -> {
+                            if (reply != null
+                                    && reply.results().size() == 1
+                                    && reply.results().get(0).ok()) {
+                                return;
+                            }
+                            if (again) {
+                                write(master, op, false);
+                            } else if (trouble != null) {
+                                warn(master.name(), String.valueOf(trouble.getMessage()));
+                            } else if (reply != null) {
+                                reply.results()
+                                        .forEach(result ->
+                                                warn(master.name(), result.err().strip()));
+                            }
+                        });
+    }
+
+    private void warn(String host, String why) {
+        listener.accept(
+                new Event.Warned(host, STEP, "the apply is not recorded here, and the next one tries again: " + why));
+    }
+}

@@ -1,0 +1,62 @@
+package io.kha.internal.definition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Definition;
+import io.kha.InvalidClusterException;
+import io.kha.step.Inventory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class NormalFormTest {
+    private static final String BASE =
+            "name: prod\nkubernetes: 1.36.2\nmasters: [10.0.0.11]\nnetwork: {bridge: 10.244.0.0/16}\n";
+    private static final String CHART =
+            "addons: {install: [{name: shop, repository: 'https://charts.example.org', chart: shop, version: 1.0.0, values: ";
+
+    @TempDir
+    Path folder;
+
+    private NormalForm inCheckout(String name, String value) throws IOException {
+        var checkout = Files.createDirectory(folder.resolve(name));
+        Files.writeString(checkout.resolve("values.yaml"), "replicas: " + value + "\n");
+        var file = Files.writeString(
+                checkout.resolve("cluster.yaml"), "# " + name + "\n" + BASE + CHART + "values.yaml}]}\n");
+        return NormalForm.of(Definition.read(file), Inventory.EMPTY);
+    }
+
+    @Test
+    void theFolderDoesNotCount_butWhatItsFilesHave() throws IOException {
+        var form = inCheckout("one", "2");
+        assertTrue(form.yaml().contains("values: values.yaml"), form::yaml);
+        assertEquals(form, inCheckout("other", "2"));
+        assertNotEquals(form.contents(), inCheckout("later", "3").contents());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                CHART + "{db: {password: Zq7vX2mK}}}]}",
+                CHART + "{env: [{name: DB_PASSWORD, value: Zq7vX2mK}]}}]}",
+                CHART + "{dsn: 'postgres://app:Zq7vX2mK@db/shop'}}]}",
+                "kubeadm: {extraArgs: {apiserver: {client-secret: Zq7vX2mK}}}",
+                "system: {files: {/etc/shop.ini: {text: \"[db]\\npassword = Zq7vX2mK\\n\"}}}",
+                "addons: {install: [{name: db, manifests: \"{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {a: Zq7vX2mK}}\\n\"}]}"
+            })
+    void aPlainPasswordIsWithheld_andNothingTakesItsPlace(String setting) {
+        var form = NormalForm.of(Definition.parse(BASE + setting), Inventory.EMPTY);
+        assertFalse(form.toString().contains("Zq7v"), form::toString);
+        assertEquals(1, form.needs().size());
+        var refusal = assertThrows(InvalidClusterException.class, () -> Definition.parse(form.yaml()));
+        assertTrue(refusal.getMessage().contains("looks secret"), refusal::getMessage);
+    }
+}

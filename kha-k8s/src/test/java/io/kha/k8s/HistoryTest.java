@@ -1,0 +1,195 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Definition;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Event;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.Revision;
+import io.kha.fixtures.HistoryWrites;
+import io.kha.testing.Fault;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The masters remember each apply, and a saved plan knows when it is old. */
+class HistoryTest extends WithSeededHosts {
+    private static final String SETTING = "vm.max_map_count";
+
+    private Cluster with(int count) {
+        return cluster.with(c -> c.system(s -> s.modules("dm_crypt").sysctl(Map.of(SETTING, String.valueOf(count)))));
+    }
+
+    private Plan saved(Cluster wanted) {
+        return Plan.read(wanted, kha.plan(wanted).toJson());
+    }
+
+    private void apply(Cluster wanted, String... absent) {
+        kha.apply(kha.plan(wanted, absent)).orThrow();
+    }
+
+    private static List<String> told(List<Revision> history) {
+        return history.stream()
+                .map(it -> it.number() + " " + it.operation() + (it.ended() ? "" : "?"))
+                .toList();
+    }
+
+    private void refused(Plan plan, String words) {
+        fleet.forget();
+        var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
+        assertTrue(failed.failure().said().contains(words), failed::toString);
+        assertEquals(List.of(), fleet.log());
+    }
+
+    @Test
+    void anOldPlanDoesNotUndoANewerApply() throws IOException {
+        running(c -> {});
+        var reset = Plan.read(cluster, kha.resetCluster(cluster).toJson());
+        var inMemory = kha.plan(with(100_000));
+        var old = saved(with(100_000));
+        kha.apply(old).orThrow();
+        fleet.forget();
+        assertEquals(0, kha.apply(old).orThrow().changes());
+        assertEquals(List.of(), fleet.log(), "a job that runs twice finds nothing to do");
+
+        kha = Kha.over(fleet, o -> o.executor(Runnable::run).author("ada"));
+        apply(with(262_144));
+        var newer = "revision 3 was applied by ada at " + kha.history(m1).get(0).time();
+        var earlierFormat = ((ObjectNode) new ObjectMapper().readTree(old.toJson())).put("format", 2);
+        earlierFormat.retain("format cluster identity destroys executions absent problems steps".split(" "));
+        for (var plan : List.of(old, inMemory, reset, Plan.read(old.cluster(), earlierFormat.toString()))) {
+            refused(plan, newer);
+        }
+    }
+
+    @Test
+    void aPlanFinishesItsOwnRunUnlessAnotherHasBegun() {
+        running(c -> {});
+        var first = saved(with(100_000));
+        interrupt(first, SETTING);
+        kha.apply(first).orThrow();
+        var second = saved(with(200_000));
+        interrupt(second, SETTING);
+        interrupt(saved(with(300_000)), SETTING);
+        refused(second, "revision 5 was begun");
+        kha.apply(saved(with(200_000))).orThrow();
+        assertEquals(
+                List.of("6 apply", "5 apply?", "4 apply?", "3 apply", "2 apply?", "1 build"),
+                told(kha.history(cluster)));
+    }
+
+    @Test
+    void aSavedBringUpGoesOnAfterKubeadmHasFailed() {
+        var plan = saved(cluster);
+        for (var place : List.of("m1 init/mark-control-plane", "w1 join/kubelet-bootstrap")) {
+            fleet.failAt(point -> place.equals(point.host() + " " + point.phase()), Fault.exit(1, "no room"));
+            var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
+            assertTrue(failed.failure().said().contains("no room"), failed::toString);
+        }
+        kha.apply(plan).orThrow();
+        assertEquals(List.of("3 build", "2 build?", "1 build?"), told(kha.history(cluster)));
+    }
+
+    @Test
+    void aDamagedHistoryBlocksNothing_andAnEmptyPlanBeginsANewOne() {
+        running(c -> {});
+        fleet.host("m1").write(HistoryWrites.FILE, "damaged");
+        var plan = kha.plan(cluster);
+        assertTrue(plan.isUpToDate() && plan.updatesHistory());
+        kha.apply(kha.undoRestore(cluster)).orThrow();
+        assertEquals(List.of(), kha.history(cluster), "that plan applies no definition");
+
+        fleet.failAlways(point -> HistoryWrites.is(point.op()), Fault.exit(1, "no room"));
+        var events = new ArrayList<Event>();
+        kha.apply(plan, events::add).orThrow();
+        assertTrue(events.toString().contains("not recorded"), events::toString);
+        fleet.clearFailures();
+        fleet.forget();
+        kha.apply(plan).orThrow();
+        assertEquals(1, fleet.log().size(), fleet.log()::toString);
+        assertEquals(List.of("1 apply"), told(kha.history(m1)));
+        assertEquals(new Outcome.Applied(0, 0), kha.apply(kha.plan(cluster)));
+    }
+
+    @Test
+    void aMasterThatWasAbsentCatchesUp() {
+        running(c -> c.masters(m1, m2, m3));
+        fleet.cut(fleet.host("m3"));
+        var patient = cluster.with(c -> c.maintenance(m -> m.maxUnavailable(2)));
+        apply(patient, "m3");
+        assertThrows(KhaException.class, () -> kha.history(m3));
+        fleet.heal(fleet.host("m3"));
+        assertEquals(List.of("1 build"), told(kha.history(m3)));
+        apply(patient);
+        fleet.crash(fleet.host("m3"));
+        fleet.boot(fleet.host("m3"));
+        assertEquals(List.of("2 apply", "1 build"), told(kha.history(m3)));
+    }
+
+    @Test
+    void theHistoryGoesWithAReset_andComesBackFromABackup() {
+        running(c -> {});
+        var backup = backup();
+        assertEquals(kha.history(cluster), Kha.history(backup));
+        kha.apply(kha.resetCluster(cluster)).orThrow();
+        assertFalse(fleet.host("m1").file(HistoryWrites.FILE).exists());
+        kha.apply(kha.restore(cluster, backup)).orThrow();
+        assertEquals(List.of("2 restore", "1 build"), told(kha.history(cluster)));
+        assertEquals(cluster, kha.adopt(m1));
+    }
+
+    @Test
+    void aLostDefinitionComesBackAsItWasWritten() {
+        running(c -> {});
+        write("map.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}");
+        write("motd", "hello\n");
+        write("token", "opensesame");
+        var text = Definition.toYaml(cluster) + """
+                addons: {install: [{name: map, manifests: map.yaml}]}
+                system: {files: {/etc/motd: {file: motd}, /etc/token: {secret: {file: token}}}}
+                """;
+        var given = Definition.read(write("cluster.yaml", text));
+        apply(given);
+        var revision = kha.history(m1).get(0);
+        assertEquals(
+                Map.of(
+                        "addons.install[0].manifests", "the file or folder map.yaml",
+                        "system.files./etc/motd", "the file motd",
+                        "system.files./etc/token.secret", "the file token"),
+                revision.needs());
+        var fetched = Definition.read(write("cluster.yaml", revision.definition()));
+        assertEquals(given, fetched);
+        assertFalse(kha.plan(fetched).updatesHistory());
+        assertTrue(kha.adopt(m1).warnings().toString().contains("the file token"));
+    }
+
+    @Test
+    void withoutAHistoryAdoptionReadsWhatKhaHasMade() {
+        running(c -> c.endpoint(Endpoint.vip("10.0.0.80/24").routerId(7))
+                .network(Cni.bridge(PODS).mtu(1400))
+                .etcd(Etcd.external().members(m2).dataDir("/data/etcd").extraArgs(Map.of("snapshot-count", "5000")))
+                .kubeadm(k -> k.encryptionKeys(KEY)));
+        Built.withoutHistory(fleet);
+        var found = kha.adopt(m1);
+        var plan = kha.plan(found);
+        assertTrue(plan.isUpToDate(), plan::diff);
+        assertEquals(
+                List.of(cluster.etcd(), cluster.endpoint(), cluster.network()),
+                List.of(found.etcd(), found.endpoint(), found.network()));
+    }
+}
