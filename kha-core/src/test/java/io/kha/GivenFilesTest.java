@@ -56,13 +56,14 @@ class GivenFilesTest {
             policy   | kind: Policy~# Müller        | line 2 is not UTF-8
             repo     | [corp]~name=Büro             | line 2 is not UTF-8
             manifest | kind: A~~note: Büro          | line 3 is not UTF-8
-            password | ~                            | the password is missing or empty
+            password | ~                            | file "given" is empty
             policy   | ''                           | the document is empty
             policy   | ~ ~                          | the document is empty
             policy   | '# later'                    | not an audit policy
             repo     | ''                           | the file is empty
             manifest | ---~# nothing~---            | the manifest is empty
-            key      | ''                           | not 32 bytes
+            key      | ''                           | file "given" is empty
+            key      | short                        | not 32 bytes
             password | word~login: me               | the password has several lines
             repo     | <html><body>404</body>       | the file is a web page
             repo     | Not Found                    | does not begin with the name of a repository
@@ -72,6 +73,29 @@ class GivenFilesTest {
             """)
     void isRefusedWithTheCause(String kind, String lines, String cause) {
         refused(cause, () -> read(NAMING.get(kind), lines.replace('~', '\n').getBytes(ISO_8859_1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", " \r\n"})
+    void anEmptySecretIsRefusedWithItsSource(String nothing) {
+        var text = BRIDGE + """
+                system: {files: {/etc/shop/token: {secret: {secret: TOKEN}}}}
+                images: {login: {r.example.org: {user: u, password: {secret: LOGIN}}}}
+                kubeadm: {oidc: {issuer: "https://login.example.org", clientId: k, ca: {secret: CA}}}
+                addons:
+                  install:
+                  - {name: shop, repository: "https://charts.example.org", chart: shop, version: 1.0.0, secretValue: {a.b: {secret: DB}}}
+                """;
+        for (var name : List.of("TOKEN", "LOGIN", "CA", "DB")) {
+            refused("secret \"" + name + "\" is empty", () -> Definition.parse(text, any -> Secret.of(nothing)));
+        }
+
+        var cluster = Definition.parse(BRIDGE);
+        var file = ConfigFile.secret(Secret.of(nothing));
+        refused("the secret is empty", () -> cluster.with(c -> c.system(s -> s.file("/etc/shop/token", file))));
+        var chart =
+                Chart.of("shop", "https://charts.example.org", "shop", "1.0.0").secretValue("a.b", Secret.of(nothing));
+        refused("the secret for \"a.b\" is empty", () -> cluster.with(c -> c.addons(Addons.of(chart))));
     }
 
     @Test

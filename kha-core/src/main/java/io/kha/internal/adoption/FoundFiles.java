@@ -132,8 +132,9 @@ public final class FoundFiles {
 
     private ConfigFile file(String path) {
         // A text that became a secret would give the control plane's folder another name.
-        if (!isSecret.test(path)
-                && (ControlPlaneFiles.isOne(path) || !state(path).mode().endsWith("0"))) {
+        if (text(path).isBlank() // a definition takes no empty secret
+                || (!isSecret.test(path)
+                        && (ControlPlaneFiles.isOne(path) || !state(path).mode().endsWith("0")))) {
             return ConfigFile.text(text(path)).mode(state(path).mode());
         }
         secret.add(path);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Checks one chart. */
@@ -88,6 +89,12 @@ final class ChartCheck {
     private static void secret(String where, String path, Chart chart, Findings findings) {
         var keys = ChartValues.keys(path);
         findings.text(where, path);
+        if (Objects.requireNonNull(chart.secretValues().get(path)).revealText().isBlank()) {
+            findings.error(
+                    where,
+                    "the secret for " + Shown.quoted(path) + " is empty",
+                    "check where it comes from; if an empty text is meant, give it among the values");
+        }
         if (keys.contains("") || path.contains("[")) {
             findings.error(
                     where,

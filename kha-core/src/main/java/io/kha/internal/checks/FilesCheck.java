@@ -129,6 +129,12 @@ final class FilesCheck implements Check {
                 && (SecretRule.hasPrivateKey(text.text())
                         || KUBECONFIG.matcher(text.text()).find())) {
             findings.error(where, "the text has a private key, and plans would show it", "give it as " + secret);
+        } else if (file.content() instanceof Content.Hidden hidden
+                && hidden.secret().revealText().isBlank()) {
+            findings.error(
+                    where,
+                    "the secret is empty",
+                    "check where it comes from; if an empty file is meant, give it as a text");
         } else if (file.content().size() >= Read.File.LIMIT) {
             findings.error(where, "the file has 1 MiB or more", "bring large files to hosts as packages");
         }

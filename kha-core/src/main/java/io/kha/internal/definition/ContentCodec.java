@@ -95,6 +95,7 @@ record ContentCodec<T>(
                         .read(name, kind + ": ...", context)
                         .flatMap(text -> bytes(kind, text, name, context))
                         .filter(bytes -> isSound(bytes, name, context))
+                        .filter(bytes -> isFilled(bytes, kind, name, context))
                         .map(decoder);
             }
         }
@@ -109,6 +110,23 @@ record ContentCodec<T>(
         var found = flaw.apply(bytes);
         found.ifPresent(it -> context.error(source, ValueNames.what(source) + ": " + it.what(), it.remedy()));
         return found.isEmpty();
+    }
+
+    /** CI gives an empty variable for a secret that it does not have, and no plan shows that. Empty files of texts have their own checks. */
+    private boolean isFilled(byte[] bytes, String kind, Value source, ReadContext context) {
+        boolean file = kind.equals("file");
+        boolean empty = decoder.apply(bytes) instanceof Secret read
+                ? read.revealText().isBlank()
+                : !file && new String(bytes, StandardCharsets.UTF_8).isBlank();
+        if (empty) {
+            context.error(
+                    source,
+                    (kind.equals("env") ? "environment variable" : kind) + " " + ValueNames.what(source) + " is empty",
+                    file
+                            ? "put the secret into the file, or correct the path"
+                            : "check its name, and that the program that runs kha may read it");
+        }
+        return !empty;
     }
 
     /** Reads content that is in the document itself. Messages repeat nothing of a secret. */
