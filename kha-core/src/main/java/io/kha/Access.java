@@ -3,6 +3,8 @@ package io.kha;
 import io.kha.internal.operations.KubeconfigFile;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /**
  * How to reach a running cluster.
@@ -13,12 +15,22 @@ import java.util.Objects;
 public record Access(Secret kubeconfig) {
     /**
      * Writes the kubeconfig to a file that only its owner can read, and makes the file's folder if need be. A kubeconfig that is there, such as
-     * {@code ~/.kube/config}, keeps its other clusters and its current context; its comments are lost, as with kubectl.
+     * {@code ~/.kube/config}, keeps its other clusters and its current context; its comments are lost, as with kubectl. This
+     * cluster's entries keep the fields that kha does not set, such as {@code proxy-url}. Warnings go to the log.
      *
      * @return the name of the context, for {@code kubectl --context}
      * @throws KhaException if the file is no kubeconfig, has another cluster of this name, or cannot be written; it is unchanged then
      */
     public String writeTo(Path file) {
-        return KubeconfigFile.merge(kubeconfig, Objects.requireNonNull(file, "file"));
+        return writeTo(file, warning -> LoggerFactory.getLogger(Access.class).warn("{}", warning));
+    }
+
+    /**
+     * The same, with a listener for warnings: the file had another server or a setting that kha has replaced, or a person's kubeconfig
+     * now shares it with other users' credentials.
+     */
+    public String writeTo(Path file, Consumer<Problem> warnings) {
+        return KubeconfigFile.merge(
+                kubeconfig, Objects.requireNonNull(file, "file"), Objects.requireNonNull(warnings, "warnings"));
     }
 }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,46 @@ class AccessTest {
         for (var text : List.of("012345678901", "y", "0o17")) {
             assertTrue(Files.readString(file).contains("- \"" + text + '"'), text);
         }
+    }
+
+    @Test
+    void theUsersOwnFieldsStay_andWhatIsReplacedIsNamed() throws IOException {
+        var file = Files.writeString(folder.resolve("config"), """
+                clusters:
+                - name: prod
+                  cluster: {server: "https://lb", certificate-authority-data: CA1, proxy-url: "socks5://jump", insecure-skip-tls-verify: true}
+                users: [{name: kubernetes-admin@prod, user: {client-key: own.key, as: viewer}}]
+                """);
+        var warnings = new ArrayList<Problem>();
+        access("prod", "a", "CA1", "KEY1").writeTo(file, warnings::add);
+
+        assertEquals(
+                "{\"server\":\"https://a\",\"certificate-authority-data\":\"CA1\",\"proxy-url\":\"socks5://jump\"}",
+                read(file).at("/clusters/0/cluster").toString());
+        assertEquals(
+                "{\"as\":\"viewer\",\"client-key-data\":\"KEY1\"}",
+                read(file).at("/users/0/user").toString());
+        for (var words : List.of("was https://lb, and is now https://a", "had insecure-skip", "had client-key,")) {
+            assertTrue(warnings.toString().contains(words), warnings::toString);
+        }
+        warnings.clear();
+        access("prod", "a", "CA1", "KEY2").writeTo(file, warnings::add);
+        access("test", "b", "CA2", "KEY3").writeTo(file, warnings::add);
+        assertEquals(List.of(), warnings);
+    }
+
+    @Test
+    void aPersonsFileThatHasOtherCredentialsIsWarnedOf() {
+        var admin = access("prod", "a", "CA1", "KEY1");
+        var ada = new Access(Secret.of(admin.kubeconfig().revealText().replace("kubernetes-admin", "ada")));
+        var file = folder.resolve("ada.conf");
+        var warnings = new ArrayList<Problem>();
+        ada.writeTo(file, warnings::add);
+        admin.writeTo(file, warnings::add);
+        assertEquals(List.of(), warnings);
+
+        ada.writeTo(file, warnings::add);
+        assertTrue(warnings.get(0).what().endsWith("also has the credentials of kubernetes-admin@prod"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,10 +56,12 @@ final class Kubeconfig extends ClusterCommand {
                 ? kha.access(cluster)
                 : kha.access(
                         cluster, person.name, Duration.ofHours(person.hours), person.groups.toArray(String[]::new));
-        var context = access.writeTo(target);
+        var warnings = new ArrayList<Problem>();
+        var context = access.writeTo(target, warnings::add);
+        warnings.forEach(warning -> people().println(terminal().shown(warning).stripTrailing()));
         verbatim(
                 "Wrote " + target + ". Try:\n  kubectl --kubeconfig " + target + " --context " + context + " get nodes",
-                () -> document(Map.of("file", target.toString(), "context", context)));
+                () -> document(Map.of("file", target.toString(), "context", context, "problems", warnings)));
         return Main.DONE;
     }
 }

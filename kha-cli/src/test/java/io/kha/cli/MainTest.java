@@ -139,7 +139,7 @@ class MainTest {
                 kha(0, "verify --deep --json").json().path("checks").toString().contains("deep/network"));
         assertEquals(5, kha(0, "status --json").json().path("hosts").size());
         kha(0, "kubeconfig ./config").says("--context kubernetes-admin@");
-        kha(0, "kubeconfig ./config --for ada --group developers").says("--context ada@prod");
+        kha(0, "kubeconfig ./config --for ada --group developers").says("--context ada@prod", "kubernetes-admin@prod");
         kha(0, "adopt 10.0.0.11 -f ./found.yaml");
         assertEquals(2, Definition.read(folder.resolve("found.yaml")).workers().size());
         kha(0, "drill --yes --parts scheduler --html ./drill.html").says("scheduler");

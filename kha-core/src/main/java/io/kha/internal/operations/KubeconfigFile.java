@@ -1,11 +1,14 @@
 package io.kha.internal.operations;
 
 import io.kha.KhaException;
+import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.internal.definition.Environment;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Logins;
+import io.kha.internal.util.Shown;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
 import java.io.IOException;
@@ -21,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions;
@@ -32,6 +37,7 @@ import org.yaml.snakeyaml.representer.Representer;
 /** Puts a kubeconfig into a file of this machine, which is new or has others. No message has a part of either. */
 public final class KubeconfigFile {
     private static final List<String> LISTS = List.of("clusters", "users", "contexts");
+    private static final String ADMINISTRATOR = "kubernetes-admin";
     private static final int LARGEST = 16 << 20;
 
     /** Without quotes, kubectl may read these as numbers or switches where SnakeYAML does not, such as the account 012345678901. */
@@ -39,8 +45,15 @@ public final class KubeconfigFile {
 
     private KubeconfigFile() {}
 
-    /** Returns the name of the context. */
-    public static String merge(Secret kubeconfig, Path typed) {
+    /** Returns the name of the context. The warnings come after the file is written. */
+    public static String merge(Secret kubeconfig, Path typed, Consumer<Problem> warnings) {
+        var told = new ArrayList<Problem>();
+        var context = write(kubeconfig, typed, (what, remedy) -> told.add(Problem.warning("kubeconfig", what, remedy)));
+        told.forEach(warnings);
+        return context;
+    }
+
+    private static String write(Secret kubeconfig, Path typed, BiConsumer<String, String> warn) {
         var given = Environment.expanded(typed);
         try {
             var file = Files.exists(given) ? given.toRealPath() : given.toAbsolutePath();
@@ -48,7 +61,7 @@ public final class KubeconfigFile {
             var lock = Files.createFile(Path.of(given + ".lock")); // as kubectl does
             try {
                 var all = Files.exists(file) ? read(file) : new LinkedHashMap<Object, Object>();
-                var context = add(parse(kubeconfig.revealText(), "the cluster's kubeconfig"), all, file);
+                var context = add(parse(kubeconfig.revealText(), "the cluster's kubeconfig"), all, file, warn);
                 NewFile.whole(
                         file,
                         "kubeconfig",
@@ -116,7 +129,8 @@ public final class KubeconfigFile {
         return new LinkedHashMap<>(fields);
     }
 
-    private static String add(Map<Object, Object> own, Map<Object, Object> all, Path file) {
+    private static String add(
+            Map<Object, Object> own, Map<Object, Object> all, Path file, BiConsumer<String, String> warn) {
         var cluster = only(own, "clusters");
         var user = only(own, "users");
         var name = String.valueOf(cluster.get("name"));
@@ -133,15 +147,26 @@ public final class KubeconfigFile {
         }
         all.putIfAbsent("apiVersion", "v1");
         all.putIfAbsent("kind", "Config");
-        put(all, "cluster", name, field(cluster, "cluster"));
-        put(all, "user", context, field(user, "user"));
-        var settings = new LinkedHashMap<Object, Object>(); // the user may have chosen a namespace
-        entries(all, "contexts")
-                .filter(other -> context.equals(field(other, "name")))
-                .forEach(other -> settings.putAll(fields(field(other, "context"))));
-        settings.put("cluster", name);
-        settings.put("user", context);
-        put(all, "context", context, settings);
+        var server = field(settings(all, "cluster", name), "server");
+        var wanted = field(field(cluster, "cluster"), "server");
+        if (!server.equals("") && !server.equals(wanted)) {
+            warn.accept(
+                    "the server of " + name + " was " + shown(server) + ", and is now " + wanted,
+                    "if you had set it, run `kubectl config set-cluster " + name + " --server=" + shown(server)
+                            + "` for this file");
+        }
+        var others = entries(all, "users")
+                .map(other -> shown(field(other, "name")))
+                .filter(other -> !other.equals(shown(context)))
+                .toList();
+        if (!ADMINISTRATOR.equals(user.get("name")) && !others.isEmpty()) {
+            warn.accept(
+                    file + " also has the credentials of " + String.join(", ", others),
+                    "do not pass this file on; for another person, name a new file");
+        }
+        put(all, "cluster", name, fields(field(cluster, "cluster")), warn);
+        put(all, "user", context, fields(field(user, "user")), warn);
+        put(all, "context", context, new TreeMap<>(Map.of("cluster", name, "user", context)), warn);
         if (field(all, "current-context").equals("")) {
             all.put("current-context", context);
         }
@@ -157,7 +182,31 @@ public final class KubeconfigFile {
         return fields(entries.get(0));
     }
 
-    private static void put(Map<Object, Object> all, String kind, String name, Object value) {
+    private static String shown(Object value) {
+        return Shown.visible(Logins.masked(value.toString()));
+    }
+
+    private static Map<?, ?> settings(Map<Object, Object> all, String kind, String name) {
+        return entries(all, kind + "s")
+                .filter(entry -> name.equals(field(entry, "name")))
+                .<Map<?, ?>>map(entry -> fields(field(entry, kind)))
+                .findFirst()
+                .orElse(Map.of());
+    }
+
+    /** Keeps what the user has added to an entry, such as a proxy or a namespace, unless kubectl would refuse it beside kha's fields. */
+    private static void put(
+            Map<Object, Object> all, String kind, String name, Map<?, ?> own, BiConsumer<String, String> warn) {
+        var value = new LinkedHashMap<Object, Object>(settings(all, kind, name));
+        value.putAll(own);
+        for (var key : List.copyOf(value.keySet())) {
+            var data = key.equals("insecure-skip-tls-verify") ? "certificate-authority-data" : key + "-data";
+            if (own.containsKey(data) && !Boolean.FALSE.equals(value.remove(key))) {
+                warn.accept(
+                        "the " + kind + " " + name + " had " + key + ", and now has " + data + " in its place",
+                        "if you need your setting, give it to an entry with another name");
+            }
+        }
         var entries = new ArrayList<Object>(entries(all, kind + "s").toList());
         var entry = new TreeMap<>(Map.of("name", name, kind, value));
         entries.replaceAll(other -> name.equals(field(other, "name")) ? entry : other);
