@@ -143,6 +143,7 @@ public final class KubernetesApi implements ClusterApi {
                                         ? "the kubeconfig's credentials are not accepted: use a new admin.conf"
                                         : "read the apiservers' logs"));
             }
+            reach.awaitEtcd();
             answered = true;
             return new ApiConnection(reach);
         } finally {

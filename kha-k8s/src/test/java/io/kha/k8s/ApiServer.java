@@ -186,6 +186,16 @@ public final class ApiServer implements AutoCloseable {
         return Base64.getEncoder().encodeToString(Files.readAllBytes(folder.resolve(file)));
     }
 
+    /** Leaves the apiserver running without its etcd. */
+    void endEtcd() throws InterruptedException {
+        processes.get(0).destroyForcibly().waitFor();
+    }
+
+    /** Ends the apiserver at once. Without its etcd, it would take long to end by itself. */
+    void endApiserver() {
+        processes.get(1).destroyForcibly();
+    }
+
     /** A free port which no connection gets by chance before it is used: Linux gives them ports from 32768 on. */
     static int freePort() throws IOException {
         for (int port = 20_000 + new Random().nextInt(10_000); ; port++) {

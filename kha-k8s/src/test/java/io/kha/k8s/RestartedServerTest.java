@@ -2,7 +2,9 @@ package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.k8s.internal.client.Deadlines;
 import io.kha.k8s.internal.client.Direct;
@@ -15,11 +17,13 @@ import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import io.kubernetes.client.util.Config;
 import java.io.StringReader;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A server that ends a connection between two requests, as one that is restarted does, and one whose certificate has ended. */
 @Timeout(30)
@@ -37,7 +41,8 @@ class RestartedServerTest {
         try (var server = new TlsServer()) {
             server.leaves = true;
             try (var api = connect(server, host)) {
-                while (host.opened.element().getInputStream().available() == 0) {
+                var last = List.copyOf(host.opened).get(host.opened.size() - 1);
+                while (last.getInputStream().available() == 0) {
                     Thread.sleep(10);
                 }
                 var op = ObjectOps.create("create", "/api/v1/nodes", "/api/v1/nodes/x", Content.of("{}"));
@@ -64,6 +69,23 @@ class RestartedServerTest {
             }
             client.getHttpClient().dispatcher().executorService().shutdown();
             client.getHttpClient().connectionPool().evictAll();
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void aRealApiserverWithoutEtcdIsGivenUpWithinHalfAMinute(@TempDir Path folder) throws Exception {
+        var programs = LabPrograms.find();
+        assumeTrue(programs.isPresent(), "no kube-apiserver of 1.34 or later and etcd in the lab's cache");
+        try (var server = new ApiServer(programs.get(), folder)) {
+            server.endEtcd();
+            var hosts = List.<Connection>of(new LoopbackHost().route("192.168.60.80:8443", server.port));
+            var e = assertTimeout(
+                    Duration.ofSeconds(30),
+                    () -> assertThrows(TransportException.class, () -> new KubernetesApi()
+                            .connect(Examples.ha(), server.kubeconfig(), hosts)));
+            assertTrue(String.valueOf(e.getMessage()).contains("gets no answers from etcd"), e.getMessage());
+            server.endApiserver();
         }
     }
 

@@ -145,7 +145,9 @@ final class TlsServer implements AutoCloseable {
 
     private void respond(SSLSocket socket, String request) throws Exception {
         var out = socket.getOutputStream();
-        if (request.startsWith("GET /version ") || (answer && !trickle && !flood)) {
+        if (request.startsWith("GET /version ")
+                || request.startsWith("GET /healthz ")
+                || (answer && !trickle && !flood)) {
             out.write("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}".getBytes(StandardCharsets.US_ASCII));
             out.flush();
             return;

@@ -60,7 +60,9 @@ public final class ApiConnection implements Connection {
 
     private ApiAnswer answer(Request request, Map<String, ApiAnswer> silent) throws InterruptedException {
         if (request.anywhere()) {
-            return PagedReads.get(reach, request.target());
+            var answer = PagedReads.get(reach, request.target());
+            // The apiserver may have started anew since the connection was made.
+            return answer.status() == 403 && reach.awaitEtcd() ? PagedReads.get(reach, request.target()) : answer;
         }
         var server = Server.of(request.target()).toString();
         var answer = silent.containsKey(server) ? silent.get(server) : reach.askThere(request);

@@ -16,6 +16,9 @@ public interface Reach extends AutoCloseable {
     /** Asks the address in the request's URL and no other; status 0 when nothing answers there. */
     ApiAnswer askThere(Request request) throws InterruptedException;
 
+    /** Lets the next request begin with another way, if there is one. */
+    default void next() {}
+
     /** Ends what is under way and frees what was opened for it. Idempotent. */
     @Override
     void close();

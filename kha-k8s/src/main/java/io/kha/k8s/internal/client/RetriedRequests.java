@@ -1,6 +1,8 @@
 package io.kha.k8s.internal.client;
 
+import io.kha.step.Fleet;
 import io.kha.transport.ApiAnswer;
+import io.kha.transport.TransportException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +45,31 @@ public final class RetriedRequests implements Reach {
             answer = reach.ask(request);
         }
         return answer;
+    }
+
+    /**
+     * Finds an apiserver that has its etcd. One without lets each request wait for a minute; if it has started so, it has not read the
+     * roles, and forbids everything, even the path that is open to all. Other failed checks leave an apiserver of use.
+     *
+     * @return whether the first that was asked had none
+     * @throws TransportException if none has answered so after some seconds
+     */
+    public boolean awaitEtcd() throws InterruptedException {
+        var end = System.nanoTime() + pause.multipliedBy(2L * TRIES).toNanos();
+        for (int i = 1; ; i++) {
+            var health = reach.ask(Request.get("/healthz"));
+            if (health.status() != 403 && !health.body().contains("[-]etcd ")) {
+                return i > 1;
+            }
+            if (i == TRIES || (i > 1 && !pause.isZero() && System.nanoTime() - end > 0)) {
+                throw new TransportException(
+                        TransportException.Kind.UNREACHABLE,
+                        Fleet.API.name(),
+                        "the apiserver runs, but gets no answers from etcd");
+            }
+            reach.next();
+            TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+        }
     }
 
     private static boolean passing(Request request, ApiAnswer answer) {

@@ -60,6 +60,11 @@ public final class Tunnels implements Reach {
         }
     }
 
+    @Override
+    public void next() {
+        current = (current + 1) % Math.max(1, ways.size());
+    }
+
     /** The first answer; null, and what failed, when there is none. */
     private @Nullable ApiAnswer tryInTurn(
             Request request, Server server, List<Way> these, int first, List<Failure> failures)

@@ -1,13 +1,19 @@
 package io.kha.k8s.internal.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.transport.ApiAnswer;
+import io.kha.transport.Batch;
+import io.kha.transport.Read;
+import io.kha.transport.TransportException;
+import io.kha.transport.Watch;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -15,6 +21,8 @@ import org.junit.jupiter.api.Test;
 class RetriedRequestsTest {
     private final ArrayDeque<Integer> statuses = new ArrayDeque<>();
     private final List<Boolean> repeatable = new ArrayList<>();
+    private String failed = "";
+    private int turns;
 
     @Test
     void anApiserverThatHasJustStartedIsAskedAgain() throws Exception {
@@ -79,6 +87,37 @@ class RetriedRequestsTest {
         assertEquals(409, asked("POST", 409));
     }
 
+    @Test
+    void anApiserverThatForbidsEvenItsHealthIsOutOfReach_andIsNotAskedForMore() throws Exception {
+        var api = new ApiConnection(new RetriedRequests(new Scripted(), Duration.ZERO));
+        var nodes = new Read.Api("/api/v1/nodes");
+        statuses.addAll(Collections.nCopies(12, 403));
+        var batch = Batch.reading(List.of(nodes, new Read.Api("/api/v1/services")));
+        var trouble = assertThrows(TransportException.class, () -> api.execute(batch, Watch.NONE));
+        assertEquals(TransportException.Kind.UNREACHABLE, trouble.kind());
+        assertTrue(trouble.getMessage().contains("no answers from etcd"), trouble::getMessage);
+
+        statuses.addAll(List.of(403, 403, 403, 403, 403, 403, 200));
+        var denied = api.execute(Batch.reading(List.of(nodes)), Watch.NONE);
+        assertEquals(new ApiAnswer(403, ""), denied.answers().get(nodes), "a healthy apiserver means it");
+    }
+
+    @Test
+    void anApiserverWithoutEtcdIsLeftForAnother_butNotForAnyOtherFailedCheck() throws Exception {
+        var patient = new RetriedRequests(new Scripted(), Duration.ZERO);
+        failed = "[+]ping ok\n[-]etcd failed: reason withheld\nhealthz check failed";
+        statuses.addAll(List.of(500, 200));
+        assertTrue(patient.awaitEtcd());
+        assertEquals(1, turns);
+
+        statuses.addAll(Collections.nCopies(6, 500));
+        assertThrows(TransportException.class, patient::awaitEtcd);
+
+        failed = "[+]etcd ok\n[-]kms-providers failed: reason withheld\nhealthz check failed";
+        statuses.add(500);
+        assertFalse(patient.awaitEtcd());
+    }
+
     /** The status it ends with; every one that the server has to give must be taken. */
     private int asked(String what, Integer... gives) throws InterruptedException {
         statuses.addAll(List.of(gives));
@@ -96,7 +135,13 @@ class RetriedRequestsTest {
         public ApiAnswer ask(Request request) {
             repeatable.add(request.repeatable());
             request.sending();
-            return new ApiAnswer(statuses.remove(), "");
+            int status = statuses.remove();
+            return new ApiAnswer(status, status == 500 ? failed : "");
+        }
+
+        @Override
+        public void next() {
+            turns++;
         }
 
         @Override
