@@ -5,8 +5,11 @@ import io.kha.internal.util.Shown;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -19,6 +22,9 @@ public final class Lines implements Consumer<Event> {
     private final PrintStream out;
     private final long begun = System.nanoTime();
     private final Map<String, Long> sent = new HashMap<>();
+
+    /** The hosts and steps with a line that says "done". Their proof comes only when all steps of the same execution have ended. */
+    private final Set<List<String>> ended = new HashSet<>();
 
     public Lines(PrintStream out) {
         this.out = out;
@@ -57,6 +63,13 @@ public final class Lines implements Consumer<Event> {
         if (event instanceof Event.Began b) {
             return Stream.of("wait", "run kubeadm", "apt", "dnf", "script").anyMatch(b.operation()::startsWith);
         }
-        return !(event instanceof Event.Ended e) || e.exit() != 0 || e.took().compareTo(LONG) >= 0;
+        if (event instanceof Event.Ended e && e.exit() == 0) {
+            boolean shown = e.took().compareTo(LONG) >= 0;
+            if (shown) {
+                ended.add(List.of(e.host(), e.step()));
+            }
+            return shown;
+        }
+        return !(event instanceof Event.Proven p && ended.remove(List.of(p.host(), p.step())));
     }
 }

@@ -147,4 +147,14 @@ class ScreenTest {
         screen.end();
         assertEquals("00:00 n1: a/step: done (1 of 1)\n", terminal.shown());
     }
+
+    @Test
+    void linesSayOnceThatAStepIsDone() {
+        var lines = new Lines(out);
+        lines.accept(new Event.Ended("m1", "a/slow", "install", 0, Duration.ofSeconds(9)));
+        lines.accept(new Event.Ended("m1", "a/quick", "write", 0, Duration.ZERO));
+        lines.accept(new Event.Proven("m1", "a/slow", 1, 2));
+        lines.accept(new Event.Proven("m1", "a/quick", 2, 2));
+        assertEquals("00:00 m1: a/slow: install done in 9000 ms\n00:00 m1: a/quick: done (2 of 2)\n", terminal.shown());
+    }
 }

@@ -14,6 +14,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -62,8 +63,15 @@ public final class BackupAllowed {
 
     private static void refuse(List<Problem> problems) {
         if (!problems.isEmpty()) {
-            throw new KhaException(problems.stream()
-                    .map(problem -> "\n  - " + problem)
+            var places = new LinkedHashMap<List<String>, List<String>>(); // one cause on several hosts is said once
+            problems.forEach(it -> places.computeIfAbsent(List.of(it.what(), it.remedy()), cause -> new ArrayList<>())
+                    .add(it.where()));
+            throw new KhaException(places.entrySet().stream()
+                    .map(it -> "\n  - "
+                            + Problem.error(
+                                    String.join(", ", it.getValue()),
+                                    it.getKey().get(0),
+                                    it.getKey().get(1)))
                     .collect(Collectors.joining("", "no backup was made:", "")));
         }
     }
