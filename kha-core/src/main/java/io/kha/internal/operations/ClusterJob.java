@@ -15,7 +15,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.ResetRecipe;
 import io.kha.internal.recipe.restore.Restore;
-import io.kha.internal.recipe.restore.RestoreRecipe;
+import io.kha.internal.recipe.restore.RestoreAddons;
 import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reviewer.Draft;
@@ -103,7 +103,10 @@ public record ClusterJob(
 
     /** Adds the steps of a restore to the job that applies the definition. */
     static Job restore(Job apply, Restore restore) {
-        var recipe = RestoreRecipe.of(apply.recipe(), restore);
+        return restore(apply, RestoreAddons.recipe(apply.recipe(), restore));
+    }
+
+    private static Job restore(Job apply, Recipe recipe) {
         BiFunction<Host, Cluster, String> advice = (host, cluster) ->
                 "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument";
         var workers = workers(recipe, Remedy.RESTORE_WITHOUT, true);
@@ -145,7 +148,7 @@ public record ClusterJob(
         }
         var restore = restores.in(plan);
         var apply = apply(recipe, inventory.get(), absent);
-        return restore.isPresent() ? restore(apply, restore.get()) : apply;
+        return restore.isPresent() ? restore(apply, RestoreAddons.recipe(apply.recipe(), restore.get(), plan)) : apply;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.restore;
 
 import io.kha.Cluster;
 import io.kha.Problem;
+import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.backup.SavedEtcd;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcd.FullEtcd;
@@ -49,6 +50,12 @@ public final class RestoreWarnings {
                         "an earlier restore has put its data in place, so this plan only finishes that restore, and keeps what was written since",
                         "to restore the same backup anew, finish first; if etcd has lost its quorum for good, remove "
                                 + Restore.NOTE.path() + " on all members instead");
+            }
+            if (!fleet.cluster().addons().all().isEmpty()
+                    || !Charts.of(fleet.cluster()).isEmpty()) {
+                warn.accept(
+                        "this plan leaves the add-ons as they are, so that the restore ends whatever state they are in",
+                        "afterwards apply " + Remedy.NEW_PLAN.in(fleet) + ", which brings them to the definition");
             }
             return all;
         }
