@@ -9,6 +9,7 @@ import io.kha.internal.simulation.objects.ApiGroups;
 import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.simulation.objects.FieldManagers;
 import io.kha.internal.simulation.objects.GarbageCollector;
 import io.kha.internal.simulation.objects.JsonPatch;
 import io.kha.internal.simulation.objects.Merges;
@@ -160,13 +161,8 @@ public record ApiVerbs(ApiObjects objects, String version) {
         switch (contentType.replaceFirst(";.*", "")) {
             case "application/merge-patch+json" -> Merges.merge(next, patch);
             case "application/strategic-merge-patch+json" -> Merges.apply(next, patch);
-            case "application/apply-patch+yaml" -> {
-                var before = objects.applied(path, path.query().getOrDefault("fieldManager", ""), patch);
-                if (before != null) {
-                    Merges.prune(next, before, patch);
-                }
-                Merges.apply(next, patch);
-            }
+            case "application/apply-patch+yaml" ->
+                next = FieldManagers.applied(next, patch, path.query().getOrDefault("fieldManager", ""), objects.now());
             default -> throw new IllegalStateException("the simulated API knows no " + contentType);
         }
         return answer(old == null ? 201 : 200, objects.put(path, next));

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.faults.OpFailure;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +15,6 @@ public final class ApiObjects {
     public static final String EXCEEDED = "etcdserver: mvcc: database space exceeded";
 
     private final TreeMap<String, ObjectNode> objects = new TreeMap<>();
-    private final Map<String, ObjectNode> applied = new HashMap<>();
     private final List<ObjectNode> deleted = new ArrayList<>();
     private final BooleanSupplier full;
     private long version = 100;
@@ -74,6 +72,7 @@ public final class ApiObjects {
                 metadata.set("creationTimestamp", old.at("/metadata/creationTimestamp"));
             }
             metadata.put("generation", old.at("/metadata/generation").asLong() + (same ? 0 : 1));
+            FieldManagers.updated(old, object, now());
             if (old.equals(object)) {
                 return old;
             }
@@ -90,7 +89,6 @@ public final class ApiObjects {
     }
 
     public boolean remove(ApiPath path) {
-        applied.keySet().removeIf(k -> k.startsWith(path.key() + "|"));
         if (path.resource().equals("namespaces")) {
             objects.keySet().removeIf(k -> k.split("\\|", -1)[1].equals(path.name()));
         }
@@ -103,12 +101,6 @@ public final class ApiObjects {
         var taken = List.copyOf(deleted);
         deleted.clear();
         return taken;
-    }
-
-    /** The object as a manager applied it before, or null. Remembers what the manager applies now. */
-    @Nullable
-    public ObjectNode applied(ApiPath path, String manager, ObjectNode now) {
-        return applied.put(path.key() + "|" + manager, now);
     }
 
     /** Every object by its key. */

@@ -41,20 +41,6 @@ public final class Merges {
         }
     }
 
-    /** Takes away what was applied before and is not any more. */
-    public static void prune(ObjectNode target, ObjectNode before, ObjectNode now) {
-        for (Map.Entry<String, JsonNode> field : before.properties()) {
-            var left = now.get(field.getKey());
-            if (left == null) {
-                target.remove(field.getKey());
-            } else if (field.getValue() instanceof ObjectNode b
-                    && left instanceof ObjectNode n
-                    && target.get(field.getKey()) instanceof ObjectNode t) {
-                prune(t, b, n);
-            }
-        }
-    }
-
     private static void item(ArrayNode items, ObjectNode item) {
         for (var there : items) {
             if (there.path("name").equals(item.path("name"))) {
@@ -65,7 +51,7 @@ public final class Merges {
         items.add(item.deepCopy());
     }
 
-    private static boolean named(ArrayNode list) {
+    static boolean named(ArrayNode list) {
         for (var item : list) {
             if (!item.has("name")) {
                 return false;
