@@ -27,6 +27,7 @@ final class LossText {
             case Loss.POD -> Plan.counted(count, "pod");
             case Loss.EMPTY_DIR -> "the emptyDir data of " + Plan.counted(count, "workload");
             case Loss.VOLUME -> Plan.counted(count, "local volume");
+            case Loss.OBJECT_DATA -> "values in " + Plan.counted(count, "object");
             case Loss.ADDON -> Plan.counted(count, "add-on");
             case Loss.OBJECT -> Plan.counted(count, "object");
             case Loss.UNKNOWN -> "unknown pods on " + Plan.counted(count, "node");

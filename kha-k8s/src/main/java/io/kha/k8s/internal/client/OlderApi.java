@@ -3,6 +3,8 @@ package io.kha.k8s.internal.client;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.Loss;
+import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Cells;
@@ -60,7 +62,9 @@ public final class OlderApi {
             return placement; // these are for releases that have today's names, and the engine asks for their type
         }
         return new Placement(
-                new OfRelease(placement.step()),
+                placement.step() instanceof Destructive step
+                        ? new DestructiveOfRelease(step)
+                        : new OfRelease(placement.step()),
                 placement.where(),
                 placement.after(),
                 placement.rolling(),
@@ -120,7 +124,27 @@ public final class OlderApi {
                 api.what(), api.method(), translated(api.path(), PATHS, cluster), api.contentType(), body, makes);
     }
 
-    private record OfRelease(Step step) implements Step {
+    private static final class DestructiveOfRelease extends OfRelease implements Destructive {
+        private final Destructive destructive;
+
+        DestructiveOfRelease(Destructive step) {
+            super(step);
+            destructive = step;
+        }
+
+        @Override
+        public List<Loss> losses(Seen seen, Fleet fleet) {
+            return destructive.losses(new SeenOfRelease(seen, fleet.cluster()), fleet);
+        }
+    }
+
+    private static class OfRelease implements Step {
+        private final Step step;
+
+        OfRelease(Step step) {
+            this.step = step;
+        }
+
         @Override
         public String id() {
             return step.id();

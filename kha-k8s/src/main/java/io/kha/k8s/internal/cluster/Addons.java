@@ -4,6 +4,8 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.internal.nodes.DnsImage;
 import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.json.Yamls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +32,14 @@ final class Addons {
                                 .replace("${deployment}", old ? "kube-dns" : "coredns")
                                 .replace("${priority}", old ? "" : "system-cluster-critical")
                                 .replace("${image}", DnsImage.of(cluster));
+    }
+
+    /** The ConfigMap of CoreDNS, with kubeadm's Corefile. */
+    static Doc dnsConfig(Cluster cluster) {
+        return Yamls.readAll(text("coredns.yaml").replace("${domain}", cluster.dnsDomain())).stream()
+                .filter(object -> object.text("kind").equals("ConfigMap"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String text(String name) {

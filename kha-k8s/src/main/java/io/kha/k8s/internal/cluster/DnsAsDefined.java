@@ -3,12 +3,13 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.internal.step.StepId;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 
-/** {@code dns/settings}: CoreDNS has the settings of the definition. */
+/** {@code dns/settings}: CoreDNS has its ConfigMap, and the settings of the definition. */
 final class DnsAsDefined extends ApiCheck {
     @Override
     public String id() {
@@ -17,21 +18,38 @@ final class DnsAsDefined extends ApiCheck {
 
     @Override
     boolean applies(Cluster cluster) {
-        return !cluster.dns().equals(Dns.defaults());
+        return !cluster.dns().equals(Dns.defaults())
+                || (Addons.hasDns(cluster) && ApiRelease.of(cluster).hasCoreDns());
     }
 
     @Override
     List<String> paths(Cluster cluster) {
-        return List.of(DnsSpread.DEPLOYMENT, DnsChanges.CONFIG, DnsChanges.KUBE_DNS);
+        return cluster.dns().equals(Dns.defaults())
+                ? List.of(DnsSpread.DEPLOYMENT, DnsChanges.CONFIG)
+                : List.of(DnsSpread.DEPLOYMENT, DnsChanges.CONFIG, DnsChanges.KUBE_DNS);
     }
 
     @Override
     void find(Seen api, Fleet fleet, Findings findings) {
+        var cluster = fleet.cluster();
+        if (DnsChanges.lacksConfig(api)) {
+            findings.error(
+                    "",
+                    "the ConfigMap kube-system/coredns is missing, so no new pod of the DNS can start",
+                    cluster.binaries().isPresent()
+                                    || DnsChanges.replacement(cluster, api).isPresent()
+                            ? "apply the cluster"
+                            : installing("coredns"));
+            return;
+        }
+        if (cluster.dns().equals(Dns.defaults())) {
+            return;
+        }
         if (Doc.object(api, DnsSpread.DEPLOYMENT).isEmpty()
                 && Doc.object(api, DnsChanges.KUBE_DNS).isEmpty()) {
             return; // dns/pods tells that there is no DNS
         }
-        var changes = new DnsChanges(fleet.cluster().dns(), List.of(), api);
+        var changes = new DnsChanges(cluster, List.of(), api);
         changes.obstacles().forEach(problem -> findings.warning("", problem.what(), problem.remedy()));
         if (changes.obstacles().isEmpty() && !changes.differences().isEmpty()) {
             findings.warning(

@@ -3,10 +3,12 @@ package io.kha.k8s.internal.cluster;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.Problem;
 import io.kha.internal.util.Corefile;
 import io.kha.internal.util.Quantities;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Seen;
 import io.kha.transport.Digests;
@@ -52,7 +54,8 @@ final class DnsChanges {
     private Corefile corefile;
 
     /** @param noted the names of the settings that kha has made before */
-    DnsChanges(Dns dns, Collection<String> noted, Seen api) {
+    DnsChanges(Cluster cluster, Collection<String> noted, Seen api) {
+        var dns = cluster.dns();
         var wanted = settings(dns);
         var forwards = forwards(wanted);
         noted.forEach(name -> wanted.putIfAbsent(name, DEFAULTS.getOrDefault(name, "")));
@@ -61,7 +64,10 @@ final class DnsChanges {
                 .filter(each -> each.text("name").equals(CONTAINER))
                 .findFirst()
                 .orElse(Doc.NOTHING);
-        found = new Corefile(Doc.object(api, CONFIG).orElse(Doc.NOTHING).text("data", "Corefile"));
+        found = new Corefile(Doc.object(api, CONFIG)
+                .or(() -> replacement(cluster, api))
+                .orElse(Doc.NOTHING)
+                .text("data", "Corefile"));
         corefile = found;
         if (!container.has()) {
             if (!dns.equals(Dns.defaults())) {
@@ -85,6 +91,22 @@ final class DnsChanges {
         }
         dns.zones().forEach((zone, servers) -> settings.put(ZONES + zone, String.join(" ", servers)));
         return settings;
+    }
+
+    /** Whether the pods of CoreDNS mount a ConfigMap that is gone. Those that run go on, but no new one starts. */
+    static boolean lacksConfig(Seen api) {
+        return Doc.object(api, CONFIG).isEmpty()
+                && Doc.object(api, DnsSpread.DEPLOYMENT).stream()
+                        .flatMap(found -> found.at("spec", "template", "spec", "volumes").items().stream())
+                        .anyMatch(volume -> volume.text("configMap", "name").equals("coredns")
+                                && !volume.text("configMap", "optional").equals("true"));
+    }
+
+    /** The default in place of that ConfigMap. The CoreDNS of releases without server-side apply lacks some of its plugins. */
+    static Optional<Doc> replacement(Cluster cluster, Seen api) {
+        return ApiRelease.of(cluster).hasServerSideApply() && lacksConfig(api)
+                ? Optional.of(Addons.dnsConfig(cluster))
+                : Optional.empty();
     }
 
     static boolean isInCorefile(String setting) {

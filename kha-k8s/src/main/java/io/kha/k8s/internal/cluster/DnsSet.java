@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return scope.cluster().dns().equals(Dns.defaults())
-                ? List.of(Records.ALL)
+                ? List.of(Records.ALL, new Read.Api(DnsChanges.CONFIG))
                 : List.of(Records.ALL, new Read.Api(DnsSpread.DEPLOYMENT), new Read.Api(DnsChanges.CONFIG));
     }
 
@@ -54,6 +55,26 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
+        return after(DnsChanges.replacement(fleet.cluster(), seen), settings(seen, fleet));
+    }
+
+    /** The decision, after a ConfigMap that is gone has been made again. */
+    private static Decision after(Optional<Doc> config, Decision settings) {
+        if (config.isEmpty() || settings instanceof Decision.Refused) {
+            return settings;
+        }
+        var reason = "the ConfigMap kube-system/coredns is missing";
+        List<Op> made = List.of(ObjectOps.create(
+                "give CoreDNS its default Corefile",
+                Records.CONFIG_MAPS,
+                DnsChanges.CONFIG,
+                Content.of(config.get().toString())));
+        return settings instanceof Decision.Change change
+                ? Decision.change(reason + "; " + change.reason(), Lists.concat(made, change.ops()))
+                : Decision.change(reason, made);
+    }
+
+    private static Decision settings(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var noted = noted(seen);
         var wanted = DnsChanges.settings(cluster.dns()).keySet();
@@ -61,7 +82,7 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
         if (both.isEmpty()) {
             return Decision.satisfied();
         }
-        var changes = new DnsChanges(cluster.dns(), noted, seen);
+        var changes = new DnsChanges(cluster, noted, seen);
         if (!changes.obstacles().isEmpty()) {
             var first = changes.obstacles().get(0);
             return Decision.refused(first.where(), first.what(), first.remedy());
@@ -90,6 +111,12 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
     /** If only the record that a restore brings has settings, the next plan undoes them. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var now = PlannedFleet.unchanged(fleet).seen(Fleet.API);
+        var config = Records.ifKnown(() -> DnsChanges.replacement(fleet.cluster(), now));
+        return after(config.orElse(Optional.empty()), mostSettings(seen, fleet));
+    }
+
+    private static Decision mostSettings(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var wanted = DnsChanges.settings(cluster.dns()).keySet();
         var noted = Records.ifKnown(() -> noted(seen));

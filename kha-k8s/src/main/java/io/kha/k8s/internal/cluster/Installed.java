@@ -31,6 +31,12 @@ record Installed(String addon, String kind, String path) {
                 .toList();
     }
 
+    /** Whether other objects or data go with it. Such an object stays, also in the record, until its add-on is purged. */
+    boolean holdsData() {
+        return List.of("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim")
+                .contains(kind);
+    }
+
     String identity() {
         return Kinds.identity(path);
     }

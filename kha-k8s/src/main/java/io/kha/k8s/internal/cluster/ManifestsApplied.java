@@ -2,22 +2,18 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Loss;
 import io.kha.Manifests;
-import io.kha.Secret;
+import io.kha.internal.step.Destructive;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
-import io.kha.k8s.internal.json.Doc;
-import io.kha.k8s.internal.objects.ChangedFields;
-import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.Kinds;
-import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -26,7 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** {@code manifests/NAME}: each object of an add-on that is missing, or was made from another manifest, is applied. */
-final class ManifestsApplied extends ApiStep {
+final class ManifestsApplied extends ApiStep implements Destructive {
     private static final String KINDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private final Manifests addon;
     private final AddonObjects.Cache cache;
@@ -40,7 +36,12 @@ final class ManifestsApplied extends ApiStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return cache.of(scope.cluster()).of(addon.name()).stream()
-                .map(item -> item.foreign() ? item.discovery() : item.assumed().path())
+                .flatMap(item -> item.assumed().passing()
+                        ? Stream.of(item.assumed().path(), Records.ALL.path())
+                        : Stream.of(
+                                item.foreign()
+                                        ? item.discovery()
+                                        : item.assumed().path()))
                 .distinct()
                 .<Read<?>>map(Read.Api::new)
                 .toList();
@@ -59,14 +60,7 @@ final class ManifestsApplied extends ApiStep {
                                 + unknown.get(0).apiVersion() + ", and no manifest defines it",
                         "correct apiVersion and kind, add the kind's CustomResourceDefinition, or put the add-on that brings it first");
             }
-            var all = items.stream().map(item -> item.in(seen)).toList();
-            Doc.ask(seen, all.stream().map(Desired::path).toList());
-            return Manifest.changes(
-                                    all,
-                                    seen,
-                                    ManifestsApplied::difference,
-                                    (desired, exists) -> apply(fleet.cluster(), desired))
-                            instanceof Decision.Change change
+            return changes(seen, fleet).decision() instanceof Decision.Change change
                     ? after(unknown.stream(), change.reason(), change.ops())
                     : Decision.satisfied();
         });
@@ -79,15 +73,17 @@ final class ManifestsApplied extends ApiStep {
                 || cluster.cloudProvider().isPresent();
     }
 
-    private static String difference(Desired desired, Doc there) {
-        var fields = ChangedFields.of(Doc.parse(desired.body()), there);
-        return fields.isEmpty() ? Manifest.OTHER : " changes " + fields;
+    private ManifestChanges changes(Seen seen, Fleet fleet) {
+        var api = PlannedFleet.unchanged(fleet).seen(Fleet.API);
+        var all = cache.of(fleet.cluster()).of(addon.name()).stream()
+                .map(item -> item.in(api))
+                .toList();
+        return new ManifestChanges(all, true, seen, fleet);
     }
 
-    private static Op apply(Cluster cluster, Desired desired) {
-        return desired.name().startsWith("Secret ")
-                ? ObjectOps.apply("apply " + desired.name(), desired.path(), Content.of(Secret.of(desired.body())))
-                : Manifest.op(cluster, desired, false);
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        return changes(seen, fleet).losses(id());
     }
 
     /** The change, after a wait for the kinds that are still to come. */
@@ -112,12 +108,11 @@ final class ManifestsApplied extends ApiStep {
         var objects = cache.of(fleet.cluster());
         var now = PlannedFleet.unchanged(fleet);
         var api = now.seen(Fleet.API);
-        var all = objects.of(addon.name()).stream().map(item -> item.in(api)).toList();
         var known = Records.ifKnown(() -> decideOnAnswers(api, now)).orElse(null) instanceof Decision.Change change
                 ? "; so far, " + change.reason()
                 : "";
         return objects.refusal(addon.name())
-                .orElseGet(() ->
-                        Decision.change(OPEN + known, Kinds.inOrder(all, desired -> apply(fleet.cluster(), desired))));
+                .orElseGet(
+                        () -> Decision.change(OPEN + known, changes(seen, fleet).bound()));
     }
 }

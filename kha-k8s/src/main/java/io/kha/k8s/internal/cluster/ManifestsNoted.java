@@ -1,17 +1,24 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.Cluster;
 import io.kha.internal.step.StepId;
+import io.kha.k8s.internal.objects.Desired;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** {@code addons/noted}: the record has all objects of the add-ons' manifests before any is made, so none is missed when it is dropped. */
+/**
+ * {@code addons/noted}: the records have all objects of the add-ons' manifests before any is made, so none is missed when it is dropped, and
+ * a copy of each that is there already.
+ */
 final class ManifestsNoted extends ApiStep {
     static final String NOTE = "note which objects the add-ons have";
     private final AddonObjects.Cache cache;
@@ -23,25 +30,59 @@ final class ManifestsNoted extends ApiStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Stream.concat(Stream.of(Records.ALL.path()), cache.of(scope.cluster()).discovery().stream())
+        return Stream.concat(
+                        Stream.of(Records.ALL.path(), FoundObjects.READ.path()),
+                        cache.of(scope.cluster()).discovery().stream())
                 .<Read<?>>map(Read.Api::new)
                 .toList();
     }
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var reasons = new ArrayList<String>();
+        var ops = new ArrayList<Op>();
+        // First, because a Job that the record has and that has none of its own counts as having run.
+        for (var job : jobs(cluster)) {
+            if (JobRuns.of(job.path(), seen).isEmpty()) {
+                var runs = JobRuns.presumed(job, seen);
+                ops.add(JobRuns.write(job.path(), runs, false, cluster));
+                if (runs.contains(job.digest())) {
+                    reasons.add(job.name() + " is from an earlier version of kha, and counts as having run");
+                }
+            }
+        }
+        var wanted = cache.of(cluster).wanted(seen);
+        var found = FoundObjects.with(wanted.values(), seen);
+        if (!found.equals(FoundObjects.stored(seen))) {
+            ops.add(FoundObjects.write(found, fleet));
+        }
         var noted = Installed.in(seen);
         var all = new LinkedHashMap<>(noted);
-        all.putAll(cache.of(fleet.cluster()).wanted(seen));
-        return all.equals(noted)
-                ? Decision.satisfied()
-                : Decision.change(
-                        "the add-ons have objects that kha has not noted",
-                        Records.write(NOTE, Installed.RECORD, Installed.lines(all.values()), true, fleet.cluster()));
+        all.putAll(wanted);
+        if (!all.equals(noted)) {
+            ops.add(Records.write(NOTE, Installed.RECORD, Installed.lines(all.values()), true, cluster));
+        }
+        reasons.add(0, "the add-ons have objects that kha has not noted");
+        return Decision.of(String.join("; ", reasons), ops);
+    }
+
+    /** The Jobs that delete themselves. */
+    private List<Desired> jobs(Cluster cluster) {
+        return AddonObjects.manifests(cluster).stream()
+                .flatMap(addon -> cache.of(cluster).of(addon.name()).stream())
+                .map(AddonObjects.Item::assumed)
+                .filter(Desired::passing)
+                .distinct()
+                .toList();
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return Decision.change(OPEN, Records.writeLater(NOTE, Installed.RECORD, true, fleet.cluster()));
+        var ops = new ArrayList<Op>();
+        jobs(fleet.cluster()).forEach(job -> ops.add(JobRuns.writeLater(job.path(), fleet.cluster())));
+        ops.add(FoundObjects.writeLater());
+        ops.add(Records.writeLater(NOTE, Installed.RECORD, true, fleet.cluster()));
+        return Decision.change(OPEN, ops);
     }
 }

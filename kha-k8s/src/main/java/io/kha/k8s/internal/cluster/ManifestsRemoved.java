@@ -9,16 +9,19 @@ import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.Kinds;
+import io.kha.k8s.internal.objects.ManagedFields;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -34,13 +37,9 @@ import java.util.stream.Stream;
 
 /**
  * {@code addons/objects-removed}: the objects that manifests had, and that nothing in the definition has any more, are deleted. An object
- * that does not carry kha's digest is somebody else's, and is only forgotten.
+ * that does not carry kha's digest is somebody else's, and is only forgotten. One that was there before kha is given back.
  */
 final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destructive {
-    /** Other objects or data go with these. They stay, also in the record, until their add-on is purged. */
-    private static final Set<String> HOLDING =
-            Set.of("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim");
-
     private static final Set<String> SYSTEM = Set.of("default", "kube-node-lease", "kube-public", "kube-system");
 
     private final AddonObjects.Cache cache;
@@ -49,10 +48,17 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
      * What is to be done.
      *
      * @param deleted the objects that go, as the API has them
+     * @param returned the objects that stay because they are not kha's alone, as the API has them
+     * @param forgotten all objects that leave the record
      * @param left the record afterwards; empty if it stays as it is
      * @param staying all objects that the definition has
      */
-    private record Removal(Map<Installed, Doc> deleted, Optional<List<String>> left, List<String> staying) {}
+    private record Removal(
+            Map<Installed, Doc> deleted,
+            Map<Installed, Doc> returned,
+            List<Installed> forgotten,
+            Optional<List<String>> left,
+            List<String> staying) {}
 
     ManifestsRemoved(AddonObjects.Cache cache) {
         super(StepId.ADDONS_OBJECTS_REMOVED, "the objects that manifests have dropped are deleted");
@@ -67,7 +73,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
     private Removal removal(Seen seen, Cluster cluster) {
         var noted = Installed.in(seen);
         if (noted.isEmpty() || !cache.of(cluster).isWhole()) {
-            return new Removal(Map.of(), Optional.empty(), List.of());
+            return new Removal(Map.of(), Map.of(), List.of(), Optional.empty(), List.of());
         }
         Doc.ask(seen, cache.of(cluster).discovery());
         var wanted = cache.of(cluster).wanted(seen);
@@ -86,21 +92,56 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 .filter(each -> !wanted.containsKey(each.identity())
                         && !kept.contains(each.addon())
                         && !cache.of(cluster).mayMean(each, seen))
-                .filter(each -> !HOLDING.contains(each.kind())
-                        || cluster.addons().purged().contains(each.addon()))
+                .filter(each -> !each.holdsData() || cluster.addons().purged().contains(each.addon()))
                 .toList();
         Doc.ask(seen, dropped.stream().map(Installed::path).toList());
         var deleted = new LinkedHashMap<Installed, Doc>();
+        var returned = new LinkedHashMap<Installed, Doc>();
         for (var each : dropped) {
             left.remove(each.identity());
             Doc.object(seen, each.path())
-                    .filter(object -> object.has("metadata", "annotations", ObjectOps.DIGEST))
+                    .filter(ObjectOps::isMarked)
                     .filter(object -> !identities.contains(each.identity()))
                     .filter(object -> !each.kind().equals("Namespace") || !SYSTEM.contains(each.name()))
-                    .ifPresent(object -> deleted.put(each, object));
+                    .ifPresent(object ->
+                            (FoundObjects.includes(each.path(), object, seen) ? returned : deleted).put(each, object));
         }
         return new Removal(
-                deleted, dropped.isEmpty() ? Optional.empty() : Optional.of(Installed.lines(left.values())), staying);
+                deleted,
+                returned,
+                dropped,
+                dropped.isEmpty() ? Optional.empty() : Optional.of(Installed.lines(left.values())),
+                staying);
+    }
+
+    /** An object gets the values of its copy again. Without a copy it only loses kha's digest. */
+    private static List<Op> returning(Installed each, Doc there, Seen seen, Fleet fleet) {
+        var copy = FoundObjects.copy(each.path(), there, seen);
+        if (copy.isEmpty()) {
+            var patch = "{\"metadata\":{\"annotations\":{\"" + ObjectOps.DIGEST + "\":null}}}";
+            return List.of(ObjectOps.merge("leave " + each + " as it is", each.path(), Content.of(patch)));
+        }
+        var fields = ManagedFields.dropped(Doc.NOTHING, there);
+        return Lists.with(
+                FoundObjects.givingBack(each.toString(), each.path(), there, copy.get(), fields, fleet).stream()
+                        .toList(),
+                FoundObjects.leaving(each, there));
+    }
+
+    /** Takes the objects that leave the record out of the other records. */
+    private List<Op> forgetting(List<Installed> forgotten, Seen seen, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        forgotten.stream()
+                .filter(each -> JobRuns.of(each.path(), seen).isPresent())
+                .forEach(each -> ops.add(JobRuns.write(each.path(), List.of(), true, fleet.cluster())));
+        var keys = forgotten.stream().map(each -> FoundObjects.key(each.path())).toList();
+        if (keys.stream().anyMatch(FoundObjects.stored(seen)::containsKey)) {
+            var copies =
+                    FoundObjects.with(cache.of(fleet.cluster()).wanted(seen).values(), seen);
+            keys.forEach(copies::remove);
+            ops.add(FoundObjects.write(copies, fleet));
+        }
+        return ops;
     }
 
     @Override
@@ -130,7 +171,10 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             turns.computeIfAbsent(turn(each), turn -> new ArrayList<>()).add(each);
         }
         var ops = new ArrayList<Op>();
+        // First, so that they no longer name objects that go.
+        removal.returned().forEach((each, there) -> ops.addAll(returning(each, there, seen, fleet)));
         turns.values().forEach(turn -> ops.addAll(deleting(turn, removal.deleted())));
+        ops.addAll(forgetting(removal.forgotten(), seen, fleet));
         ops.add(Records.write(
                 ManifestsNoted.NOTE, Installed.RECORD, removal.left().get(), true, cluster));
         var addons = removal.deleted().keySet().stream()
@@ -138,9 +182,15 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 .distinct()
                 .toList();
         return Decision.change(
-                addons.isEmpty()
-                        ? "kha has noted objects that are no longer its own"
-                        : "the definition has dropped objects of " + String.join(", ", addons),
+                (addons.isEmpty()
+                                ? "kha has noted objects that are no longer its own"
+                                : "the definition has dropped objects of " + String.join(", ", addons))
+                        + (removal.returned().isEmpty()
+                                ? ""
+                                : "; these stay, because they were there before kha or are Helm's: "
+                                        + removal.returned().keySet().stream()
+                                                .map(Installed::toString)
+                                                .collect(Collectors.joining(", "))),
                 ops);
     }
 
@@ -193,7 +243,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 .forEach(each -> ops.add(ObjectOps.deleteWithDependents("delete " + each, each.path())));
         for (var each : sorted) {
             var metadata = objects.getOrDefault(each, Doc.NOTHING).at("metadata");
-            if (HOLDING.contains(each.kind()) || metadata.has("finalizers")) {
+            if (each.holdsData() || metadata.has("finalizers")) {
                 ops.add(Wait.gone(each + " is gone", each.path(), metadata.text("uid")));
             }
         }
@@ -210,7 +260,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
         var present = fleet.cluster().addons().all().stream().map(Addon::name).toList();
-        var deleted = removal(seen, fleet.cluster()).deleted().keySet();
+        var removal = removal(seen, fleet.cluster());
+        var deleted = removal.deleted().keySet();
         var losses = new ArrayList<Loss>();
         deleted.stream()
                 .map(Installed::addon)
@@ -219,11 +270,31 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 .forEach(addon -> losses.add(loss(Loss.ADDON, addon, "the add-on is removed")));
         deleted.forEach(each -> losses.add(loss(
                 Loss.OBJECT,
-                (each.namespace().isEmpty() ? "" : each.namespace() + "/") + each.kind() + "/" + each.name(),
-                HOLDING.contains(each.kind())
+                name(each),
+                each.holdsData()
                         ? "deleted with all objects and data in it, because the add-on " + each.addon() + " is purged"
                         : "deleted, because the definition no longer has it in the add-on " + each.addon())));
+        Dependents.goingWith(removal.deleted(), seen, id()).stream()
+                .filter(loss -> deleted.stream().noneMatch(each -> name(each).equals(loss.name())))
+                .forEach(losses::add);
+        removal.returned().forEach((each, there) -> FoundObjects.copy(each.path(), there, seen)
+                .ifPresent(copy -> {
+                    if (ManagedFields.dropped(Doc.NOTHING, there).stream()
+                            .anyMatch(field -> !field.equals(ManagedFields.DIGEST)
+                                    && !ManagedFields.at(copy, field).equals(ManagedFields.at(there, field)))) {
+                        losses.add(loss(
+                                Loss.OBJECT_DATA,
+                                name(each),
+                                "what the add-on " + each.addon()
+                                        + " has set goes back to what it was before kha took the object over"));
+                        losses.addAll(Dependents.scaledAway(copy, there, seen, id()));
+                    }
+                }));
         return losses;
+    }
+
+    private static String name(Installed each) {
+        return (each.namespace().isEmpty() ? "" : each.namespace() + "/") + each.kind() + "/" + each.name();
     }
 
     private Loss loss(String kind, String name, String what) {

@@ -3,7 +3,6 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.k8s.internal.json.Doc;
-import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.Kinds;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -57,12 +56,14 @@ final class ManifestsServe extends ApiCheck {
 
     private static void find(String addon, List<Item> items, Seen api, Fleet fleet, Findings findings) {
         var all = items.stream().map(item -> item.in(api)).toList();
-        Doc.ask(api, all.stream().map(Desired::path).toList());
-        if (Manifest.changes(all, api, fleet.cluster()) instanceof Decision.Change change) {
-            var what = addon + " is not as defined: " + change.reason();
-            if (all.stream()
-                    .anyMatch(each ->
-                            !each.passing() && Doc.object(api, each.path()).isEmpty())) {
+        var changes = new ManifestChanges(all, true, api, fleet);
+        var due = changes.due();
+        if (!due.isEmpty()) {
+            var what = addon + " is not as defined: "
+                    + ManifestChanges.words(due.stream()
+                            .map(each -> each.name() + " " + changes.state(each))
+                            .toList());
+            if (due.stream().anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {
                 findings.error("", what, "apply the cluster");
             } else {
                 findings.warning("", what, "apply the cluster");

@@ -11,6 +11,7 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,15 @@ final class Records {
                         map.name().substring(PREFIX.length()),
                         map.text("data", "lines").lines().toList()));
         return all;
+    }
+
+    /** When a record was first written; the epoch if the cluster has none. */
+    static Instant made(Seen api, String name) {
+        return Doc.list(api, ALL.path()).stream()
+                .filter(map -> map.name().equals(PREFIX + name))
+                .map(map -> Doc.instant(map.text("metadata", "creationTimestamp")))
+                .findFirst()
+                .orElse(Instant.EPOCH);
     }
 
     /** For a step's bound: a value that is made of answers; empty if only the apply will have these. */

@@ -83,7 +83,7 @@ public final class SmokeApplication extends ApiStep {
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
-        var changes = Manifest.changes(desired(fleet.cluster()), seen, fleet.cluster());
+        var changes = new ManifestChanges(desired(fleet.cluster()), false, seen, fleet).decision();
         var waits = waits(fleet);
         if (changes instanceof Decision.Change change) {
             return Decision.change(change.reason(), Lists.concat(change.ops(), waits));
@@ -104,9 +104,7 @@ public final class SmokeApplication extends ApiStep {
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var cluster = fleet.cluster();
-        var ops = new ArrayList<Op>();
-        desired(cluster).forEach(desired -> ops.add(Manifest.op(cluster, desired, false)));
+        var ops = new ArrayList<>(new ManifestChanges(desired(fleet.cluster()), false, seen, fleet).bound());
         ops.addAll(waits(fleet));
         return Decision.change(OPEN, ops);
     }

@@ -2,12 +2,18 @@ package io.kha.k8s.internal.objects;
 
 import com.google.gson.JsonObject;
 import io.kha.internal.util.Quantities;
+import io.kha.internal.util.SecretRule;
 import io.kha.k8s.internal.json.Doc;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Tells a plan's reader which fields of an object an apply sets. Fields that only the cluster has are left out: most are defaults. */
+/** Tells a plan's reader which fields of an object an apply sets or removes. Other fields of the cluster's object stay as they are. */
 public final class ChangedFields {
     private static final int MOST = 5;
     private static final int LONGEST = 80;
@@ -21,18 +27,74 @@ public final class ChangedFields {
         if (wanted.text("kind").equals("Secret")) {
             return "";
         }
-        var all = differing("", wanted, there).toList();
+        var all = differing("", wanted, there, value -> false).toList();
         return String.join(", ", all.subList(0, Math.min(MOST, all.size())))
                 + (all.size() > MOST ? " and " + (all.size() - MOST) + " more fields" : "");
     }
 
-    private static Stream<String> differing(String path, Doc wanted, Doc there) {
+    /**
+     * What happens to the fields that an object leaves out, in a phrase for each fate. Of a Secret's keys it tells the number.
+     *
+     * @param copy what the object had before kha came
+     */
+    public static List<String> removed(Doc wanted, Doc there, Doc copy) {
+        boolean secret = wanted.text("kind").equals("Secret");
+        var said = new ArrayList<>(secret ? lostKeys(wanted, there) : List.<String>of());
+        ManagedFields.dropped(wanted, there).stream()
+                .filter(field -> !secret || !field.get(0).equals("f:data"))
+                .collect(Collectors.groupingBy(
+                        field -> ManagedFields.at(copy, field).has() ? "gives back " : "removes ",
+                        TreeMap::new,
+                        Collectors.mapping(
+                                field -> ManagedFields.name(field, wanted), Collectors.toCollection(TreeSet::new))))
+                .forEach((fate, names) -> said.add(fate + String.join(", ", names)));
+        return said;
+    }
+
+    /** The values that a Secret loses, except those that kha has set and now replaces. */
+    public static List<String> lostKeys(Doc wanted, Doc there) {
+        var others =
+                ManagedFields.of(there, entry -> !ManagedFields.isKhas(entry)).toList();
+        long overwritten = wanted.at("data").texts().keySet().stream()
+                .filter(key -> !there.text("data", key).isEmpty()
+                        && !there.text("data", key)
+                                .equals(wanted.text("data", key).replaceAll("\\s", "")))
+                .filter(key -> !ObjectOps.isMarked(there) || others.contains(List.of("f:data", "f:" + key)))
+                .count();
+        long removed = ManagedFields.dropped(wanted, there).stream()
+                .filter(field -> field.get(0).equals("f:data"))
+                .count();
+        return Stream.of(
+                        overwritten == 0 ? "" : "overwrites " + keys(overwritten) + " that somebody else has set",
+                        removed == 0 ? "" : "removes " + keys(removed))
+                .filter(words -> !words.isEmpty())
+                .toList();
+    }
+
+    private static String keys(long count) {
+        return count + (count == 1 ? " key" : " keys");
+    }
+
+    /** @param secret whether a value looks secret in this place */
+    private static Stream<String> differing(String path, Doc wanted, Doc there, Predicate<String> secret) {
         if (UNTOLD.contains(path) || !wanted.has() || wanted.equals(there)) {
             return Stream.empty();
         }
         if (wanted.json() instanceof JsonObject fields) {
+            // The API replaces a selector as a whole, so managedFields does not tell of a key that it loses.
+            if (path.matches(".*(elector|matchLabels)")
+                    && !fields.keySet().containsAll(there.texts().keySet())) {
+                return Stream.of(path);
+            }
             return fields.keySet().stream()
-                    .flatMap(key -> differing(path.isEmpty() ? key : path + "." + key, wanted.at(key), there.at(key)));
+                    .flatMap(key -> differing(
+                            path.isEmpty() ? key : path + "." + key,
+                            wanted.at(key),
+                            there.at(key),
+                            value -> key.equals("value")
+                                    ? Stream.of(wanted, there)
+                                            .anyMatch(it -> SecretRule.variableLooksSecret(it.text("name"), value))
+                                    : SecretRule.looksSecret(key, value)));
         }
         if (wanted.json().isJsonArray()
                 && wanted.items().size() == there.items().size()) {
@@ -40,14 +102,28 @@ public final class ChangedFields {
             var others = there.items();
             return IntStream.range(0, items.size())
                     .boxed()
-                    .flatMap(i -> differing(path + "[" + i + "]", items.get(i), others.get(i)));
+                    .flatMap(i -> differing(
+                            path + "[" + i + "]",
+                            items.get(i),
+                            others.get(i),
+                            // An argument may be the value of the flag before it.
+                            secret.or(value -> i > 0
+                                    && Stream.of(items, others)
+                                            .anyMatch(it -> SecretRule.looksSecret(
+                                                    it.get(i - 1).text(), value)))));
         }
         if (isSame(path, wanted, there)) {
             return Stream.empty();
         }
         var values = (there.has() ? there.toString() : "unset") + " -> " + wanted;
+        if (!wanted.json().isJsonPrimitive()
+                || there.json().isJsonObject()
+                || there.json().isJsonArray()
+                || values.length() > 2 * LONGEST) {
+            return Stream.of(path);
+        }
         return Stream.of(
-                wanted.json().isJsonPrimitive() && values.length() <= 2 * LONGEST ? path + " (" + values + ")" : path);
+                path + " (" + (secret.test(wanted.text()) || secret.test(there.text()) ? "hidden" : values) + ")");
     }
 
     /** The API leaves out most empty values, and writes amounts in its own way. */

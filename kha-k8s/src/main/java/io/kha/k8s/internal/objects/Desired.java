@@ -10,6 +10,7 @@ import io.kha.transport.Content;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -89,7 +90,25 @@ public record Desired(String name, String list, String path, String digest, Stri
     private static Doc annotated(Doc object, String digest) {
         var copy = object.json().getAsJsonObject().deepCopy();
         child(child(copy, "metadata"), "annotations").add(ObjectOps.DIGEST, new JsonPrimitive(digest));
+        if (object.text("apiVersion").equals("v1") && object.text("kind").equals("Secret")) {
+            encode(copy);
+        }
         return new Doc(copy);
+    }
+
+    /** No apply removes a key that came as stringData. What is no string stays there, for the API to refuse. */
+    private static void encode(JsonObject secret) {
+        if (secret.get("stringData") instanceof JsonObject texts) {
+            for (var key : List.copyOf(texts.keySet())) {
+                if (texts.get(key) instanceof JsonPrimitive text && text.isString()) {
+                    var bytes = texts.remove(key).getAsString().getBytes(StandardCharsets.UTF_8);
+                    child(secret, "data").addProperty(key, Base64.getEncoder().encodeToString(bytes));
+                }
+            }
+            if (texts.isEmpty()) {
+                secret.remove("stringData");
+            }
+        }
     }
 
     private static JsonObject child(JsonObject parent, String key) {
@@ -104,6 +123,10 @@ public record Desired(String name, String list, String path, String digest, Stri
     /** The name without kind and namespace. */
     String id() {
         return path.substring(list.length() + 1);
+    }
+
+    public boolean isSecret() {
+        return list.startsWith("/api/") && list.endsWith("/secrets");
     }
 
     /** Whether it is a job that the cluster deletes some time after its end. */

@@ -202,12 +202,17 @@ public final class Kinds {
 
     /** The operations on the objects of a manifest. After new kinds follows a wait until the API knows them. */
     public static List<Op> inOrder(List<Desired> objects, Function<Desired, Op> operation) {
+        return eachInOrder(objects, object -> List.of(operation.apply(object)));
+    }
+
+    /** The same with any number of operations on an object. */
+    public static List<Op> eachInOrder(List<Desired> objects, Function<Desired, List<Op>> operations) {
         var ops = new ArrayList<Op>();
         var kinds = objects.stream()
                 .filter(object -> object.list().endsWith("/customresourcedefinitions"))
                 .toList();
         for (var object : objects) {
-            ops.add(operation.apply(object));
+            ops.addAll(operations.apply(object));
             if (!kinds.isEmpty() && object.equals(kinds.get(kinds.size() - 1))) {
                 ops.add(new Op.AwaitCondition(
                         "the API knows the new kinds",

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.objects;
 
+import io.kha.k8s.internal.json.Doc;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -10,7 +11,15 @@ public final class ObjectOps {
     /** The annotation that carries the digest of what kha made an object from. */
     public static final String DIGEST = "io.kha/digest";
 
+    /** The field manager of kha's applies. */
+    static final String MANAGER = "kha";
+
     private ObjectOps() {}
+
+    /** Whether kha has applied an object, from whatever manifest. */
+    public static boolean isMarked(Doc object) {
+        return object.has("metadata", "annotations", DIGEST);
+    }
 
     /** Merges fields into an object (RFC 7386). */
     public static Op.Api merge(String what, String path, Content body) {
@@ -29,7 +38,13 @@ public final class ObjectOps {
 
     /** Makes an object what it should be, whoever else has set the same fields; creates it when it is not there. */
     public static Op.Api apply(String what, String path, Content body) {
-        return op(what, "PATCH", path + "?fieldManager=kha&force=true", path, "application/apply-patch+yaml", body);
+        return apply(what, path, MANAGER, body);
+    }
+
+    /** The same in the name of another field manager. */
+    public static Op.Api apply(String what, String path, String manager, Content body) {
+        var to = path + "?fieldManager=" + manager + "&force=true";
+        return op(what, "PATCH", to, path, "application/apply-patch+yaml", body);
     }
 
     /** Creates an object in a list. */

@@ -452,6 +452,7 @@ class ChecksTest {
                                 master("m1"), master("m2"), master("m3"), ApiDocs.node("w1", "True", "", "v1.36.2")))
                 .there(Pods.PATH, ApiDocs.pods())
                 .there(PortsLeftFree.PODS, ApiDocs.pods())
+                .there(DnsChanges.CONFIG, "{}")
                 .there(Warnings.path(Pods.PATH), ApiDocs.list())
                 .there(NODE_LEASES, ApiDocs.list(ApiDocs.lease("m1", "m1", NOW)))
                 .there(

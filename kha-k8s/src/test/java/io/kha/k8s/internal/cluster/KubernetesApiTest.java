@@ -42,6 +42,7 @@ import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
 import io.kha.transport.Content;
+import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
@@ -55,6 +56,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -292,9 +294,7 @@ class KubernetesApiTest {
         assertEquals(
                 "ConfigMap default/web changes data.color (\"red\" -> \"blue\"); Secret default/login was made from another manifest;"
                         + " Deployment default/web changes spec.replicas (1 -> 2)",
-                assertInstanceOf(
-                                Decision.Change.class,
-                                new Given(changed).asking(api).decide(new ManifestsApplied(blue, cache)))
+                assertInstanceOf(Decision.Change.class, given(changed).decide(new ManifestsApplied(blue, cache)))
                         .reason());
         converge(changed, new ManifestsApplied(blue, cache));
 
@@ -323,10 +323,101 @@ class KubernetesApiTest {
         assertEquals(404, read(Records.CONFIG_MAPS + "/kha-manifests").status());
     }
 
+    @Test
+    void objectsThatWereThereAreGivenBack() throws Exception {
+        var web = """
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: found, namespace: default},
+                 spec: {selector: {matchLabels: {app: found}}, template: {metadata: {labels: {app: found}},
+                   spec: {containers: [{name: web, image: "%s", ports: [{containerPort: %d}], env: [%s]}]}}}}
+                """;
+        var login = "{apiVersion: v1, kind: Secret, metadata: {name: found, namespace: default}, stringData: {%s}}";
+        var theirs = Desired.of(web.formatted("web:1", 80, "{name: B, value: b}, {name: A, value: $(B)}") + "---\n"
+                + login.formatted("user: ada, password: theirs"));
+        for (var each : theirs) {
+            var body = each.body().replace(ObjectOps.DIGEST, "example.org/made");
+            assertTrue(done(ObjectOps.create("make it", each.list(), each.path(), Content.of(body)))
+                    .ok());
+        }
+        var before = contents(theirs);
+
+        var cache = new AddonObjects.Cache();
+        var first = Manifests.of(
+                "own",
+                web.formatted("web:2", 8080, "{name: B, value: c}, {name: C, value: d}") + "---\n"
+                        + login.formatted("password: mine, extra: more"));
+        converge(with(first), new ManifestsNoted(cache), new ManifestsApplied(first, cache));
+        var second = Manifests.of(
+                "own",
+                web.formatted("web:2", 8080, "{name: D, value: e}") + "---\n" + login.formatted("password: mine"));
+        assertEquals(
+                "Secret default/found removes 1 key; Deployment default/found changes spec.template.spec.containers[0].ports,"
+                        + " spec.template.spec.containers[0].env, and gives back spec.template.spec.containers[web].env[B],"
+                        + " and removes spec.template.spec.containers[web].env[C]",
+                assertInstanceOf(Decision.Change.class, given(with(second)).decide(new ManifestsApplied(second, cache)))
+                        .reason());
+        converge(with(second), new ManifestsApplied(second, cache));
+        converge(Examples.ha(), new ManifestsRemoved(cache));
+
+        assertEquals(before, contents(theirs));
+        assertEquals(
+                404, read("/api/v1/namespaces/kube-system/secrets/kha-found").status());
+    }
+
+    /** Release 6edc1b59 sent stringData, and did not note what was there. */
+    @Test
+    void theObjectsOfAnEarlierReleaseTellWhatItHasDone() throws Exception {
+        var secret = "{apiVersion: v1, kind: Secret, metadata: {name: %s, namespace: default%s}, stringData: {%s}}";
+        var mark = ", annotations: {io.kha/digest: earlier}";
+        var list = "/api/v1/namespaces/default/secrets";
+        var lines = List.of("old Secret " + list + "/made", "old Secret " + list + "/taken");
+        done(Records.write("note them", Installed.RECORD, lines, false, Examples.ha()));
+        var theirs = Yamls.read(secret.formatted("taken", "", "user: ada")).toString();
+        done(ObjectOps.create("make it", list, list + "/taken", Content.of(theirs)));
+        Thread.sleep(1100); // the API's times are whole seconds
+        for (var name : List.of("made", "taken")) {
+            var body = Content.of(secret.formatted(name, mark, "a: one, b: two"));
+            assertTrue(
+                    done(ObjectOps.apply("apply it", list + "/" + name, body)).ok());
+        }
+
+        var cache = new AddonObjects.Cache();
+        var old = Manifests.of(
+                "old", secret.formatted("made", "", "a: one") + "\n---\n" + secret.formatted("taken", "", "a: one"));
+        converge(with(old), new ManifestsApplied(old, cache));
+        assertEquals(
+                Map.of("a", "b25l"),
+                Doc.parse(read(list + "/made").body()).at("data").texts());
+
+        converge(Examples.ha(), new ManifestsRemoved(cache));
+        assertEquals(404, read(list + "/made").status());
+        assertEquals(
+                Map.of("a", "b25l", "user", "YWRh"),
+                Doc.parse(read(list + "/taken").body()).at("data").texts());
+    }
+
+    private List<Doc> contents(List<Desired> objects) throws Exception {
+        var contents = new ArrayList<Doc>();
+        for (var each : objects) {
+            var object = Doc.parse(read(each.path()).body());
+            contents.addAll(List.of(object.at("metadata", "annotations"), object.at("spec"), object.at("data")));
+        }
+        return contents;
+    }
+
+    private static Cluster with(Manifests addon) {
+        return Examples.ha().with(c -> c.addons(io.kha.Addons.of(addon)));
+    }
+
+    private Given given(Cluster cluster) {
+        return new Given(cluster)
+                .asking(api)
+                .told(cluster.masters().get(0).name(), Read.text("/etc/machine-id"), FileState.ABSENT);
+    }
+
     private void converge(Cluster cluster, Step... steps) {
         for (var step : steps) {
-            carryOut(new Given(cluster).asking(api).decide(step));
-            assertEquals(Decision.satisfied(), new Given(cluster).asking(api).decide(step));
+            carryOut(given(cluster).decide(step));
+            assertEquals(Decision.satisfied(), given(cluster).decide(step));
         }
     }
 

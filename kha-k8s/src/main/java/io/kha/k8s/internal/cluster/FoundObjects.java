@@ -1,0 +1,188 @@
+package io.kha.k8s.internal.cluster;
+
+import com.google.gson.JsonObject;
+import io.kha.internal.util.Lists;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.Kinds;
+import io.kha.k8s.internal.objects.ManagedFields;
+import io.kha.k8s.internal.objects.ObjectOps;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Digests;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The objects that were there before manifests took them over. A Secret has a copy of each, because any of them may hold a password. */
+final class FoundObjects {
+    private static final String SECRETS = "/api/v1/namespaces/kube-system/secrets";
+    private static final String NAME = "kha-found";
+    static final Read.Api READ = new Read.Api(SECRETS + "?fieldSelector=metadata.name%3D" + NAME);
+    private static final String NOTE = "note which objects were there before the add-ons";
+
+    /** The manager of fields that were given back. With it, kha's next apply does not remove them. */
+    private static final String MANAGER = "before-kha";
+
+    /** In base64. A Secret holds 1 MiB, and further objects are noted without their content. */
+    private static final int ROOM = 1_000_000;
+
+    /** Instead of a copy, for an object that comes from one of kha's charts. */
+    private static final String OF_CHART = encoded("{\"chart\":true}");
+
+    private FoundObjects() {}
+
+    static String key(String path) {
+        return Digests.sha256(Kinds.identity(path).getBytes(StandardCharsets.UTF_8))
+                .substring(0, 32);
+    }
+
+    /** The copies that the cluster has, by their keys. */
+    static SortedMap<String, String> stored(Seen api) {
+        var all = new TreeMap<String, String>();
+        Doc.list(api, READ.path())
+                .forEach(secret -> all.putAll(secret.at("data").texts()));
+        return all;
+    }
+
+    /** The same with those of these objects that are still to be taken over. */
+    static SortedMap<String, String> with(Collection<Installed> wanted, Seen api) {
+        Doc.ask(api, wanted.stream().map(Installed::path).toList());
+        var all = stored(api);
+        for (var each : wanted) {
+            Doc.object(api, each.path())
+                    .filter(object -> !ObjectOps.isMarked(object))
+                    .ifPresent(object -> {
+                        if (OF_CHART.equals(all.get(key(each.path()))) || hasRelease(object, "io.kha/chart,", api)) {
+                            all.put(key(each.path()), OF_CHART);
+                            return;
+                        }
+                        var copy = object.json().getAsJsonObject().deepCopy();
+                        copy.remove("status");
+                        copy.getAsJsonObject("metadata")
+                                .keySet()
+                                .removeAll(List.of("managedFields", "resourceVersion"));
+                        all.put(key(each.path()), encoded("{}"));
+                        var text = encoded(copy.toString());
+                        // The old content of a CRD or a claim would not fit the data that they have by then.
+                        if (!each.holdsData()
+                                && text.length()
+                                                + all.values().stream()
+                                                        .mapToInt(String::length)
+                                                        .sum()
+                                        < ROOM) {
+                            all.put(key(each.path()), text);
+                        }
+                    });
+        }
+        return all;
+    }
+
+    /** Whether the release of Helm that an object names exists, with these further labels. */
+    private static boolean hasRelease(Doc object, String labels, Seen api) {
+        var name = object.text("metadata", "annotations", "meta.helm.sh/release-name");
+        var namespace = object.text("metadata", "annotations", "meta.helm.sh/release-namespace");
+        return (name + "/" + namespace).matches("[a-z0-9.-]+/[a-z0-9-]+")
+                && !Doc.list(
+                                api,
+                                "/api/v1/namespaces/" + namespace + "/secrets?labelSelector=" + labels
+                                        + "owner%3Dhelm,name%3D" + name + ",status!%3Dsuperseded")
+                        .isEmpty();
+    }
+
+    private static String encoded(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** What an object had when kha came, if that is known. */
+    static Optional<Doc> copy(String path, Doc there, Seen api) {
+        return !ObjectOps.isMarked(there)
+                ? Optional.of(there)
+                : Optional.ofNullable(stored(api).get(key(path)))
+                        .map(text -> Doc.parse(new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)))
+                        .filter(copy -> copy.text("apiVersion").equals(there.text("apiVersion")));
+    }
+
+    /** Whether an object that kha has applied was there before, or is a release's too. Earlier versions of kha noted nothing, so the object is asked too. */
+    static boolean includes(String path, Doc there, Seen api) {
+        var made = there.text("metadata", "creationTimestamp");
+        var noted = stored(api).get(key(path));
+        if (hasRelease(there, "", api)) {
+            return true;
+        }
+        if (noted != null) {
+            return !noted.equals(OF_CHART);
+        }
+        if (ManagedFields.entries(there)
+                .anyMatch(entry ->
+                        ManagedFields.isKhas(entry) && entry.text("time").equals(made))) {
+            return false;
+        }
+        // The record is written before kha makes any object.
+        return Records.made(api, Installed.RECORD).isAfter(Doc.instant(made))
+                || ManagedFields.of(
+                                there,
+                                entry -> !ManagedFields.isKhas(entry)
+                                        && (entry.text("manager").equals("before-first-apply")
+                                                || entry.text("time").equals(made)))
+                        .anyMatch(field ->
+                                !Set.of("f:status", "f:metadata", "f:secrets").contains(field.get(0)));
+    }
+
+    /** Gives these fields the values of the copy, as far as it has them. */
+    static Optional<Op> givingBack(
+            String name, String path, Doc there, Doc copy, List<List<String>> fields, Fleet fleet) {
+        if (fields.stream().noneMatch(field -> ManagedFields.at(copy, field).has())) {
+            return Optional.empty();
+        }
+        var earlier = ManagedFields.of(there, entry -> entry.text("manager").equals(MANAGER));
+        var known = Lists.concat(fields, earlier.toList()).stream()
+                .filter(field -> ManagedFields.at(copy, field).has())
+                .toList();
+        var body = named(ManagedFields.part(copy, known).getAsJsonObject(), there);
+        return Optional.of(ObjectOps.apply(
+                "give " + name + " its earlier values",
+                path,
+                MANAGER,
+                there.text("kind").equals("Secret") ? ManifestChanges.hidden(body, fleet) : Content.of(body)));
+    }
+
+    /** An apply without fields takes away all that only kha has set. */
+    static Op leaving(Installed each, Doc there) {
+        return ObjectOps.apply(
+                "take kha's fields out of " + each, each.path(), Content.of(named(new JsonObject(), there)));
+    }
+
+    /** With the uid, an apply does not make anew what has been deleted since. */
+    private static String named(JsonObject fields, Doc there) {
+        fields.addProperty("apiVersion", there.text("apiVersion"));
+        fields.addProperty("kind", there.text("kind"));
+        fields.asMap().putIfAbsent("metadata", new JsonObject());
+        fields.getAsJsonObject("metadata").addProperty("name", there.name());
+        fields.getAsJsonObject("metadata").addProperty("uid", there.text("metadata", "uid"));
+        return fields.toString();
+    }
+
+    static Op write(SortedMap<String, String> copies, Fleet fleet) {
+        var secret = new TreeMap<>(
+                Map.of("apiVersion", "v1", "kind", "Secret", "metadata", Map.of("name", NAME), "data", copies));
+        return copies.isEmpty()
+                ? ObjectOps.delete(NOTE, SECRETS + "/" + NAME)
+                : ObjectOps.apply(
+                        NOTE,
+                        SECRETS + "/" + NAME,
+                        ManifestChanges.hidden(Doc.of(secret).toString(), fleet));
+    }
+
+    static Op writeLater() {
+        return ObjectOps.apply(NOTE, SECRETS + "/" + NAME, new Content.Later("copies, if there are such objects"));
+    }
+}

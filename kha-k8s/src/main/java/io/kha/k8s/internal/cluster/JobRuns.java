@@ -1,0 +1,56 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.internal.util.Lists;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.Desired;
+import io.kha.k8s.internal.objects.Kinds;
+import io.kha.k8s.internal.objects.ObjectOps;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import java.util.List;
+import java.util.Optional;
+
+/** A Job that deletes itself has a record of its own: its path, and the digest of each content that it was started with. */
+final class JobRuns {
+    private JobRuns() {}
+
+    private static String name(String path) {
+        return "job-" + FoundObjects.key(path);
+    }
+
+    private static String note(String path) {
+        return "note the runs of the Job " + Kinds.namespace(path) + path.substring(path.lastIndexOf('/'));
+    }
+
+    /** Empty if the Job is new, or an earlier version of kha has made it. */
+    static Optional<List<String>> of(String path, Seen api) {
+        return Optional.ofNullable(Records.all(api).get(name(path)));
+    }
+
+    /** What an add-on's Job without a record counts as having run with: to run it a second time would do more harm. */
+    static List<String> presumed(Desired job, Seen api) {
+        return !Installed.in(api).containsKey(Kinds.identity(job.path()))
+                ? List.of(job.path())
+                : List.of(
+                        job.path(),
+                        Doc.object(api, job.path())
+                                .map(there -> there.text("metadata", "annotations", ObjectOps.DIGEST))
+                                .orElse(job.digest()));
+    }
+
+    static Op started(Desired job, Seen api, Cluster cluster) {
+        var before = of(job.path(), api);
+        var lines = Lists.with(before.orElseGet(() -> presumed(job, api)), job.digest());
+        return write(job.path(), lines.stream().distinct().toList(), before.isPresent(), cluster);
+    }
+
+    /** Without lines the record is deleted. */
+    static Op write(String path, List<String> lines, boolean exists, Cluster cluster) {
+        return Records.write(note(path), name(path), lines, exists, cluster);
+    }
+
+    static Op writeLater(String path, Cluster cluster) {
+        return Records.writeLater(note(path), name(path), false, cluster);
+    }
+}

@@ -1,0 +1,191 @@
+package io.kha.k8s.internal.cluster;
+
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import io.kha.Loss;
+import io.kha.Secret;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
+import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.k8s.internal.json.Doc;
+import io.kha.k8s.internal.objects.ChangedFields;
+import io.kha.k8s.internal.objects.Desired;
+import io.kha.k8s.internal.objects.Kinds;
+import io.kha.k8s.internal.objects.ManagedFields;
+import io.kha.k8s.internal.objects.ObjectOps;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What applying the objects of a manifest does: in words, as requests, and as losses.
+ *
+ * @param addon whether they are an add-on's, so that kha's records have them
+ */
+record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) {
+    private static final int MANY = 10;
+
+    /** The objects that are absent or were made from another manifest. A Job that deletes itself is due once for each content. */
+    List<Desired> due() {
+        Doc.ask(api, all.stream().map(Desired::path).toList());
+        var changed = all.stream().filter(each -> !each.is(there(each))).toList();
+        boolean onlyJobsAreGone = changed.size() < all.size()
+                && changed.stream()
+                        .allMatch(each -> each.passing() && !there(each).has());
+        return all.stream()
+                .filter(each -> !each.passing()
+                        ? !each.is(there(each))
+                        : JobRuns.of(each.path(), api)
+                                .map(runs -> !runs.contains(each.digest()))
+                                .orElseGet(() -> addon
+                                        ? !JobRuns.presumed(each, api).contains(each.digest())
+                                        : changed.contains(each) && !onlyJobsAreGone))
+                .toList();
+    }
+
+    private Doc there(Desired desired) {
+        return Doc.object(api, desired.path()).orElse(Doc.NOTHING);
+    }
+
+    Decision decision() {
+        var due = due();
+        var weighty = new ArrayList<String>(); // named however many they are
+        var others = new ArrayList<String>();
+        for (var each : due) {
+            var there = there(each);
+            var wanted = Doc.parse(each.body());
+            var parts = new ArrayList<>(ChangedFields.removed(wanted, there, copy(each)));
+            boolean foreign = there.has() && !ObjectOps.isMarked(there);
+            var list = foreign || !parts.isEmpty() ? weighty : others;
+            var changed = there.has() ? ChangedFields.of(wanted, there) : "";
+            if (!changed.isEmpty()) {
+                parts.add(0, "changes " + changed);
+            }
+            if (foreign) {
+                parts.add(0, "was not kha's and is taken over");
+            }
+            list.add(each.name() + " " + (parts.isEmpty() ? state(each) : String.join(", and ", parts)));
+        }
+        if (!others.isEmpty()) {
+            weighty.add(words(others));
+        }
+        return Decision.of(String.join("; ", weighty), Kinds.eachInOrder(due, this::ops));
+    }
+
+    /** How an object that is due differs, without any value. */
+    String state(Desired desired) {
+        var there = there(desired);
+        return !there.has()
+                ? "is absent"
+                : desired.is(there) ? "is not noted as started" : "was made from another manifest";
+    }
+
+    static String words(List<String> reasons) {
+        return reasons.size() <= MANY
+                ? String.join("; ", reasons)
+                : String.join("; ", reasons.subList(0, MANY - 1)) + "; and " + (reasons.size() - MANY + 1) + " more";
+    }
+
+    private List<List<String>> dropped(Desired desired) {
+        return ManagedFields.dropped(Doc.parse(desired.body()), there(desired));
+    }
+
+    /** What an object had before kha came. Only asked for if it loses fields. */
+    private Doc copy(Desired desired) {
+        return !addon || dropped(desired).isEmpty()
+                ? Doc.NOTHING
+                : FoundObjects.copy(desired.path(), there(desired), api).orElse(Doc.NOTHING);
+    }
+
+    private List<Op> ops(Desired desired) {
+        var ops = new ArrayList<>(preparing(desired));
+        if (!desired.is(there(desired))) {
+            ops.add(apply(desired, there(desired).has()));
+        }
+        if (desired.passing()) {
+            ops.add(JobRuns.started(desired, api, fleet.cluster()));
+        }
+        return ops;
+    }
+
+    /** What has to precede the apply of an object. */
+    private List<Op> preparing(Desired desired) {
+        var there = there(desired);
+        var ops = new ArrayList<Op>();
+        if (!there.has() || desired.is(there)) {
+            return ops;
+        }
+        if (desired.passing() && (there.is("Complete") || there.is("Failed"))) { // a Job cannot be changed
+            ops.add(ObjectOps.deleteWithDependents("delete the ended " + desired.name(), desired.path()));
+        }
+        var dropped = dropped(desired);
+        var copy = copy(desired);
+        FoundObjects.givingBack(desired.name(), desired.path(), there, copy, dropped, fleet)
+                .ifPresent(ops::add);
+        // Earlier versions of kha sent stringData, whose keys no apply removes.
+        var keys = new JsonObject();
+        dropped.stream()
+                .filter(field ->
+                        field.size() == 2 && !ManagedFields.at(copy, field).has())
+                .filter(field -> desired.isSecret()
+                        && ManagedFields.entries(there)
+                                .anyMatch(entry -> entry.has("fieldsV1", "f:stringData", field.get(1))))
+                .forEach(field -> keys.add(field.get(1).substring(2), JsonNull.INSTANCE));
+        if (!keys.isEmpty()) {
+            ops.add(ObjectOps.merge(
+                    "remove keys of " + desired.name(), desired.path(), Content.of("{\"data\":" + keys + "}")));
+        }
+        return ops;
+    }
+
+    private Op apply(Desired desired, boolean exists) {
+        var release = ApiRelease.of(fleet.cluster());
+        return desired.isSecret() && release.hasServerSideApply()
+                ? ObjectOps.apply("apply " + desired.name(), desired.path(), hidden(desired.body(), fleet))
+                : desired.op(release, () -> exists);
+    }
+
+    /** The body of a Secret's apply. A plan has its size and digest, so a comment pads it, and salts it with what only a master knows. */
+    static Content hidden(String json, Fleet fleet) {
+        var salt = fleet.answering(fleet.cluster().masters()).stream()
+                .findFirst()
+                .map(master ->
+                        fleet.seen(master).get(Read.text("/etc/machine-id")).sha256());
+        var text = json + "\n# " + salt.orElse("");
+        return Content.of(Secret.of(text + " ".repeat(1024 - text.getBytes(StandardCharsets.UTF_8).length % 1024)));
+    }
+
+    /** The most that may be done, if only the apply will know the objects. */
+    List<Op> bound() {
+        var fleetNow = PlannedFleet.unchanged(fleet);
+        var now = new ManifestChanges(all, addon, fleetNow.seen(Fleet.API), fleetNow);
+        return Kinds.eachInOrder(
+                all,
+                each -> Lists.concat(
+                        Lists.with(Records.ifKnown(() -> now.preparing(each)).orElse(List.of()), apply(each, false)),
+                        each.passing() ? List.of(JobRuns.writeLater(each.path(), fleet.cluster())) : List.<Op>of()));
+    }
+
+    /** None where there is no API yet. */
+    List<Loss> losses(String step) {
+        var losses = new ArrayList<Loss>();
+        for (var each : Records.ifKnown(this::due).orElse(List.of())) {
+            var there = there(each);
+            var wanted = Doc.parse(each.body());
+            var keys = there.has() && each.isSecret() ? ChangedFields.lostKeys(wanted, there) : List.<String>of();
+            if (!keys.isEmpty()) {
+                var name = Kinds.namespace(each.path()) + "/Secret/" + there.name();
+                losses.add(Loss.of(
+                        Loss.OBJECT_DATA, Fleet.API.name(), name, step, "the manifest " + String.join(", and ", keys)));
+            }
+            losses.addAll(Dependents.scaledAway(wanted, there, api, step));
+        }
+        return losses;
+    }
+}

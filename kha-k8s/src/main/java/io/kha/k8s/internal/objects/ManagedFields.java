@@ -1,0 +1,139 @@
+package io.kha.k8s.internal.objects;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.kha.internal.util.Lists;
+import io.kha.k8s.internal.json.Doc;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Who has set which field of an object. A field is the keys that lead to it in {@code managedFields}: {@code f:NAME} in a map, and in a
+ * list {@code k:} with the item's key or {@code v:} with its value.
+ */
+public final class ManagedFields {
+    public static final List<String> DIGEST = List.of("f:metadata", "f:annotations", "f:" + ObjectOps.DIGEST);
+
+    private ManagedFields() {}
+
+    /** The entries of an object's managers. */
+    public static Stream<Doc> entries(Doc object) {
+        return object.at("metadata", "managedFields").items().stream();
+    }
+
+    public static boolean isKhas(Doc entry) {
+        return entry.text("manager").equals(ObjectOps.MANAGER)
+                && entry.text("operation").equals("Apply");
+    }
+
+    /** The fields of some managers. Keys that were sent as a Secret's {@code stringData} count as its {@code data}. */
+    public static Stream<List<String>> of(Doc object, Predicate<Doc> managers) {
+        return entries(object)
+                .filter(managers)
+                .flatMap(entry -> leaves(entry.at("fieldsV1"), List.of()))
+                .map(field ->
+                        object.text("kind").equals("Secret") && field.get(0).equals("f:stringData")
+                                ? Lists.concat(List.of("f:data"), field.subList(1, field.size()))
+                                : field);
+    }
+
+    private static Stream<List<String>> leaves(Doc tree, List<String> field) {
+        var keys =
+                tree.texts().keySet().stream().filter(key -> !key.equals(".")).toList();
+        return keys.isEmpty() && !field.isEmpty()
+                ? Stream.of(field)
+                : keys.stream().flatMap(key -> leaves(tree.at(key), Lists.with(field, key)));
+    }
+
+    /** The fields that applying an object removes: it leaves them out, and only kha has set them. */
+    public static List<List<String>> dropped(Doc wanted, Doc there) {
+        var others = new HashSet<List<String>>();
+        of(there, entry -> !isKhas(entry)).forEach(field -> {
+            for (int i = 1; i <= field.size(); i++) {
+                others.add(field.subList(0, i));
+            }
+        });
+        return of(there, ManagedFields::isKhas)
+                .filter(field -> !others.contains(field) && !at(wanted, field).has())
+                .filter(field ->
+                        at(there, field).has() && !at(there, field).toString().equals("{}"))
+                .distinct()
+                .toList();
+    }
+
+    /** The value of a field. */
+    public static Doc at(Doc object, List<String> field) {
+        var now = object;
+        for (var key : field) {
+            now = key.startsWith("f:")
+                    ? now.at(key.substring(2))
+                    : now.items().stream()
+                            .filter(item -> is(key, item))
+                            .findFirst()
+                            .orElse(Doc.NOTHING);
+        }
+        return now;
+    }
+
+    /** A manifest may leave a part of a key to its default, such as a port's protocol. */
+    private static boolean is(String key, Doc item) {
+        var given = Doc.parse(key.substring(2));
+        return key.startsWith("k:")
+                ? given.texts().keySet().stream()
+                        .allMatch(name -> !item.has(name) || item.at(name).equals(given.at(name)))
+                : given.equals(item);
+    }
+
+    /** A field's name for people. It ends at the first item of a list that an object lacks, because that goes as a whole. */
+    public static String name(List<String> field, Doc object) {
+        var name = new StringBuilder();
+        for (int i = 0; i < field.size(); i++) {
+            var key = field.get(i).substring(2);
+            if (field.get(i).startsWith("f:")) {
+                name.append(i == 0 ? "" : ".").append(key);
+                continue;
+            }
+            var item = Doc.parse(key);
+            name.append('[' + String.join("/", item.texts().values()) + item.text() + ']');
+            if (!at(object, field.subList(0, i + 1)).has()) {
+                break;
+            }
+        }
+        return name.toString();
+    }
+
+    /** These fields of a value, with the keys of the items that they are in. */
+    public static JsonElement part(Doc value, Collection<List<String>> fields) {
+        if (fields.stream().anyMatch(List::isEmpty)) {
+            return value.json().deepCopy();
+        }
+        Map<String, List<List<String>>> below = fields.stream()
+                .collect(Collectors.groupingBy(
+                        field -> field.get(0),
+                        LinkedHashMap::new,
+                        Collectors.mapping(field -> field.subList(1, field.size()), Collectors.toList())));
+        var map = new JsonObject();
+        var list = new JsonArray();
+        below.forEach((key, rest) -> {
+            if (key.startsWith("f:") && value.has(key.substring(2))) {
+                map.add(key.substring(2), part(value.at(key.substring(2)), rest));
+            }
+        });
+        value.items()
+                .forEach(item -> below.forEach((key, rest) -> {
+                    if (is(key, item)) {
+                        var keys = Doc.parse(key.substring(2)).texts().keySet().stream()
+                                .map(name -> List.of("f:" + name));
+                        list.add(part(item, Lists.concat(keys.toList(), rest)));
+                    }
+                }));
+        return value.json().isJsonArray() ? list : map;
+    }
+}
