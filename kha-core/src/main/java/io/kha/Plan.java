@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.document.StepsText;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 public final class Plan {
     private static final int SUMMARY_WIDTH = 80;
     private static final int SUMMARY_ADDRESSES = 10;
+    private static final Set<String> OF_THE_DEFINITION = Set.of(Highlight.PURPOSE, Highlight.EDIT, Highlight.REVERT);
 
     private final Cluster cluster;
     private final List<PlannedStep> steps;
@@ -33,6 +35,7 @@ public final class Plan {
     private final String identity;
     private final int revision;
     private final boolean updatesHistory;
+    private final List<Highlight> highlights;
 
     private Plan(
             Cluster cluster,
@@ -44,7 +47,9 @@ public final class Plan {
             int format,
             String identity,
             int revision,
-            boolean updatesHistory) {
+            boolean updatesHistory,
+            List<Highlight> highlights) {
+        this.highlights = List.copyOf(highlights);
         this.revision = revision;
         this.updatesHistory = updatesHistory;
         this.cluster = cluster;
@@ -73,7 +78,8 @@ public final class Plan {
             int executions,
             Collection<String> absent) {
         var resolved = Resolution.recorded(cluster, Map.of());
-        return new Plan(resolved, steps, problems, executions, absent, false, PlanDocument.FORMAT, "", 0, false);
+        return new Plan(
+                resolved, steps, problems, executions, absent, false, PlanDocument.FORMAT, "", 0, false, List.of());
     }
 
     /**
@@ -101,7 +107,8 @@ public final class Plan {
                 document.format(),
                 document.identity(),
                 document.revision(),
-                document.updatesHistory());
+                document.updatesHistory(),
+                document.highlights().stream().map(PlanDocument.Said::read).toList());
     }
 
     /**
@@ -126,6 +133,7 @@ public final class Plan {
                         identity,
                         revision,
                         updatesHistory,
+                        highlights.stream().map(PlanDocument.Said::of).toList(),
                         Resolution.addresses(cluster),
                         PlanDocument.destroys(steps),
                         executions,
@@ -135,10 +143,13 @@ public final class Plan {
                 .write();
     }
 
-    /** Returns a plan with other steps and problems, for the same cluster and with the same identity and format. It is not a saved plan. */
+    /** Returns a plan with other steps and problems, for the same cluster and with the same identity and format. It is not a saved plan. With other steps it loses the highlights that speak of steps. */
     public Plan with(List<PlannedStep> steps, List<Problem> problems, int executions) {
+        var kept = highlights.stream()
+                .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
+                .toList();
         return new Plan(
-                cluster, steps, problems, executions, absent, false, format, identity, revision, updatesHistory);
+                cluster, steps, problems, executions, absent, false, format, identity, revision, updatesHistory, kept);
     }
 
     /**
@@ -158,13 +169,48 @@ public final class Plan {
                 PlanDocument.FORMAT,
                 identity,
                 revision,
-                updatesHistory);
+                updatesHistory,
+                highlights);
+    }
+
+    /** Returns this plan with other {@link #highlights()}. */
+    public Plan withHighlights(List<Highlight> highlights) {
+        return new Plan(
+                cluster,
+                steps,
+                problems,
+                executions,
+                absent,
+                saved,
+                format,
+                identity,
+                revision,
+                updatesHistory,
+                highlights);
+    }
+
+    /**
+     * What changes in the definition since the last apply, what is found on the hosts, and what users will feel, as {@link #summary()} and
+     * {@link #diff()} begin with it. Empty for a plan without changes, and before {@linkplain #format() format} 3.
+     */
+    public List<Highlight> highlights() {
+        return highlights;
     }
 
     /** Returns this plan with another {@link #revision()} and {@link #updatesHistory()}. */
     public Plan withRevision(int revision, boolean updatesHistory) {
         return new Plan(
-                cluster, steps, problems, executions, absent, saved, format, identity, revision, updatesHistory);
+                cluster,
+                steps,
+                problems,
+                executions,
+                absent,
+                saved,
+                format,
+                identity,
+                revision,
+                updatesHistory,
+                highlights);
     }
 
     /**
@@ -271,25 +317,26 @@ public final class Plan {
      * differ in a few lines, only the first is shown whole. Equal plans give equal text.
      */
     public String diff() {
-        var text = new StringBuilder(this + "\n");
-        text.append(listed(problems)).append(addresses(Integer.MAX_VALUE));
+        var text = new StringBuilder(beginning())
+                .append(addresses(Integer.MAX_VALUE))
+                .append(HighlightsText.whole(highlights));
         if (!errors().isEmpty() && !isEmpty()) {
-            text.append("\nWithout these problems, at least this would change:\n");
+            text.append("\nWithout these problems, at least this would change:\n")
+                    .append(LossText.listed(destroys()));
         }
-        text.append(LossText.listed(destroys()));
         return text + StepsText.of(steps);
     }
 
     /**
-     * Returns the changes in a few lines: one line for each part of the recipe, with its hosts and steps. Problems and what is destroyed are listed first. The
+     * Returns the changes in a few lines: the {@link #highlights()} in at most nine, what is destroyed, the warnings, and one line for each part of the recipe. A plan with errors has its problems, and then the edits. The
      * same characters are escaped as in {@link #diff()}.
      */
     public String summary() {
-        var text = new StringBuilder(this + "\n").append(listed(problems));
+        var text = new StringBuilder(beginning());
         if (!errors().isEmpty()) {
             return text.toString();
         }
-        text.append(LossText.listed(destroys())).append(addresses(SUMMARY_ADDRESSES));
+        text.append(addresses(SUMMARY_ADDRESSES)).append(highlights.isEmpty() ? "" : "Steps:\n");
         var parts = steps.stream()
                 .collect(Collectors.groupingBy(
                         step -> step.id().substring(0, Math.max(step.id().indexOf('/'), 0)),
@@ -310,6 +357,15 @@ public final class Plan {
             text.append(line, 0, line.length() - 2).append('\n');
         });
         return text.toString();
+    }
+
+    /** Errors come first. Warnings come last, because long ones would hide the rest. */
+    private String beginning() {
+        var brief = HighlightsText.brief(highlights);
+        return this + "\n"
+                + (errors().isEmpty()
+                        ? brief + LossText.listed(destroys()) + listed(problems)
+                        : listed(problems) + brief);
     }
 
     /** Returns a line for each of the first DNS names. */

@@ -305,7 +305,7 @@ class IdentityTest {
                         List.of(),
                         1)
                 .toJson());
-        old.put("format", 1).remove(List.of("identity", "destroys", "revision", "updatesHistory"));
+        old.put("format", 1).remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights"));
         assertEquals(
                 1,
                 site.with(kha -> kha.apply(Plan.read(first, old.toString())))

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Highlight;
 import io.kha.KhaException;
 import io.kha.PlannedStep;
 import io.kha.Problem;
@@ -39,6 +40,7 @@ import java.util.function.UnaryOperator;
  * @param identity the identity of the cluster; empty if there was no cluster
  * @param revision the last revision of the cluster's history that the plan builds on
  * @param updatesHistory whether an apply writes to that history
+ * @param highlights what the plan begins with; since format 3
  * @param addresses the addresses that the hosts' DNS names had; a document without such hosts does not have the field
  * @param destroys what the steps destroy, repeated here for programs that read the document
  * @param executions the number of remote executions that planning took
@@ -52,6 +54,7 @@ public record PlanDocument(
         String identity,
         int revision,
         boolean updatesHistory,
+        List<Said> highlights,
         Map<String, String> addresses,
         List<Map<String, String>> destroys,
         int executions,
@@ -62,7 +65,7 @@ public record PlanDocument(
     public static final int FORMAT = 3;
 
     private static final List<String> SINCE_2 = List.of("identity", "destroys");
-    private static final List<String> SINCE_3 = List.of("revision", "updatesHistory");
+    private static final List<String> SINCE_3 = List.of("revision", "updatesHistory", "highlights");
     private static final String MORE_HEAP =
             ": check that it is the right file, or give the program more heap with -Xmx";
     static final String TOO_LARGE = "the plan cannot be read: it needs more memory than this program has" + MORE_HEAP;
@@ -76,6 +79,17 @@ public record PlanDocument(
             .defaultPropertyInclusion(
                     JsonInclude.Value.construct(JsonInclude.Include.ALWAYS, JsonInclude.Include.ALWAYS))
             .build();
+
+    /** The fields of a highlight. */
+    public record Said(String kind, String subject, String before, String after, List<String> hosts, String text) {
+        public static Said of(Highlight it) {
+            return new Said(it.kind(), it.subject(), it.before(), it.after(), it.hosts(), it.toString());
+        }
+
+        public Highlight read() {
+            return Highlight.of(kind, subject, before, after, hosts, text);
+        }
+    }
 
     /** The field {@code destroys} of a plan with these steps. */
     public static List<Map<String, String>> destroys(List<PlannedStep> steps) {
@@ -106,6 +120,7 @@ public record PlanDocument(
                 identity,
                 revision,
                 updatesHistory,
+                highlights,
                 addresses,
                 destroys(changed),
                 executions,
@@ -181,7 +196,10 @@ public record PlanDocument(
                         "the plan cannot be read: format " + format + " does not have the fields " + lacking + remedy);
             }
             if (format.asInt() < 3) {
-                ((ObjectNode) tree).put("revision", 0).put("updatesHistory", false);
+                ((ObjectNode) tree)
+                        .put("revision", 0)
+                        .put("updatesHistory", false)
+                        .putArray("highlights");
             }
             if (format.asInt() == 1) {
                 ((ObjectNode) tree).put("identity", "").putArray("destroys");

@@ -55,8 +55,17 @@ public final class Engine implements AutoCloseable {
     public Plan plan(Cluster cluster, Job job) throws InterruptedException {
         var before = connections.executions();
         var facts = facts(cluster);
-        var plan = planner(cluster, job, job.recipe(), facts).result(connections.executions() - before);
-        return job.identified(plan, view(cluster, facts, Inventory.EMPTY));
+        var planner = planner(cluster, job, job.recipe(), facts);
+        var plan = planner.result(connections.executions() - before);
+        var highlights = job.highlights(
+                view(cluster, facts, job.inventory()),
+                plan.steps(),
+                step -> planner.ops(step).orElseThrow(),
+                !plan.errors().isEmpty());
+        return job.identified(
+                plan.withHighlights(
+                        highlights.stream().map(facts.redactor()::clean).toList()),
+                view(cluster, facts, Inventory.EMPTY));
     }
 
     private Planner planner(Cluster cluster, Job job, Recipe recipe, Facts facts) throws InterruptedException {

@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Failure;
+import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -80,6 +81,10 @@ public interface Job {
 
     /** Binds a plan to the cluster that the hosts have. */
     Plan identified(Plan plan, Fleet fleet);
+
+    /** What a plan begins with. The parameters are those of {@link #review}. */
+    List<Highlight> highlights(
+            Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused);
 
     /** Refuses a plan that was made for another cluster than the hosts have now. */
     Optional<Failure> otherCluster(Plan plan, Fleet fleet);

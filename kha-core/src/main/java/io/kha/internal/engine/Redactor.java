@@ -9,6 +9,7 @@ import io.kha.Cluster;
 import io.kha.Downloads;
 import io.kha.ExistingEtcd;
 import io.kha.Finding;
+import io.kha.Highlight;
 import io.kha.Kubeadm;
 import io.kha.Problem;
 import io.kha.Secret;
@@ -243,5 +244,15 @@ public final class Redactor {
 
     Finding clean(Finding it) {
         return new Finding(it.severity(), it.check(), it.host(), clean(it.what()), clean(it.remedy()));
+    }
+
+    Highlight clean(Highlight it) {
+        return Highlight.of(
+                it.kind(),
+                masked(it.subject()),
+                masked(it.before()),
+                masked(it.after()),
+                it.hosts(),
+                masked(it.toString()));
     }
 }

@@ -23,10 +23,15 @@ public final class CommandText {
             return "run " + String.join(" ", argv);
         }
         return (title.group(1).startsWith("run ") ? "" : "script " + argv.get(2) + ": ")
-                + ARGUMENT.matcher(title.group(1))
-                        .replaceAll(found -> Matcher.quoteReplacement(argv.stream()
-                                .skip(2L + Integer.parseInt(found.group(1)))
-                                .limit(found.group(2) == null ? 1 : argv.size())
-                                .collect(Collectors.joining(" "))));
+                + filled(title.group(1), argv.subList(3, argv.size()));
+    }
+
+    /** A line of a script's header with the arguments of a call. */
+    public static String filled(String line, List<String> arguments) {
+        return ARGUMENT.matcher(line)
+                .replaceAll(found -> Matcher.quoteReplacement(arguments.stream()
+                        .skip(Integer.parseInt(found.group(1)) - 1L)
+                        .limit(found.group(2) == null ? 1 : arguments.size())
+                        .collect(Collectors.joining(" "))));
     }
 }

@@ -2,12 +2,14 @@ package io.kha.internal.operations;
 
 import io.kha.Cluster;
 import io.kha.Failure;
+import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.engine.Job;
 import io.kha.internal.logs.Suspects;
+import io.kha.internal.recipe.Highlights;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.Reviews;
 import io.kha.internal.recipe.WaitedFor;
@@ -158,6 +160,13 @@ public record ClusterJob(
         var own = new Review(
                 Topic.OPERATION, plan -> warning.apply(fleet).stream().toList());
         return Reviews.of(new Draft(recipe, fleet, steps, ops), own, refused);
+    }
+
+    @Override
+    public List<Highlight> highlights(
+            Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
+        return Highlights.of(
+                new Draft(recipe, fleet, steps, ops), history().records(), HistoryRules.version(), refused);
     }
 
     @Override

@@ -120,7 +120,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
     }
 
     /** The manifest would tell the version of a program that has packed kha into its own jar. */
-    private static String version() {
+    static String version() {
         var properties = new Properties();
         try (var in = Plan.class.getResourceAsStream("/META-INF/maven/io.kha/kha-core/pom.properties")) {
             if (in != null) {

@@ -14,14 +14,21 @@ import io.kha.step.Placement;
 import io.kha.step.Step;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Warns of the outages that a plan's steps declare, unless other hosts take over meanwhile. */
 public final class Outages {
     private Outages() {}
 
-    /** Takes the hosts without the plan's changes: masters that join later do not help while the first restarts. */
     public static List<Problem> warnings(Draft plan) {
+        return felt(plan).stream()
+                .map(outage -> outage.warning(plan.fleet().cluster()))
+                .toList();
+    }
+
+    /** Takes the hosts without the plan's changes: masters that join later do not help while the first restarts. */
+    static Set<Outage> felt(Draft plan) {
         var fleet = plan.fleet();
         var cluster = fleet.cluster();
         var byId = plan.recipe().placements().stream()
@@ -43,7 +50,7 @@ public final class Outages {
         if (felt.contains(Outage.APISERVER_RESTART) || felt.contains(Outage.RESTORE)) {
             felt.remove(Outage.ETCD_RESTART); // the plan already says that the API is away
         }
-        return felt.stream().map(outage -> outage.warning(cluster)).toList();
+        return felt;
     }
 
     private static boolean isFelt(Outage outage, Host host, Fleet fleet) {

@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
@@ -21,6 +22,8 @@ public final class ScriptText {
     private static final Pattern IN_BRACES = Pattern.compile("(?s)" + PLAIN + PIECE + "|.");
     private static final Pattern IN_QUOTES = Pattern.compile("(?s)" + PLAIN + "\\\\.|\\$[{(]|.");
 
+    private static final String EFFECT = "# effect: ";
+
     /** Resources do not change, and each decision on each host needs its scripts. */
     private static final Map<String, String> TEXTS = new ConcurrentHashMap<>();
 
@@ -29,6 +32,15 @@ public final class ScriptText {
     /** The text of a script or a library of the folder {@code scripts}. */
     public static String of(String name) {
         return TEXTS.computeIfAbsent(name, any -> withoutComments(Templates.text("scripts/" + name + ".sh")));
+    }
+
+    /** What users can feel of a script, from its line {@code # effect: VERB PROGRAM..}; empty without one, or if that says none. */
+    public static Optional<String> effect(String name) {
+        return Templates.text("scripts/" + name + ".sh")
+                .lines()
+                .filter(line -> line.startsWith(EFFECT) && !line.startsWith(EFFECT + "none"))
+                .map(line -> line.substring(EFFECT.length()))
+                .findFirst();
     }
 
     /** Leaves out comments and empty lines, except in strings and here-documents. */

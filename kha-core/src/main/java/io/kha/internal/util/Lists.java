@@ -26,6 +26,13 @@ public final class Lists {
         return StreamSupport.stream(elements.spliterator(), false);
     }
 
+    /** The first three for a sentence, and the number of the others. */
+    public static String few(List<String> all) {
+        return all.size() <= 4
+                ? String.join(", ", all)
+                : String.join(", ", all.subList(0, 3)) + " and " + (all.size() - 3) + " more";
+    }
+
     /** The elements of a collection, then some more. */
     @SafeVarargs
     public static <T> List<T> with(Collection<? extends T> first, T... more) {

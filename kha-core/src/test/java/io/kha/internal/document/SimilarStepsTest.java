@@ -33,7 +33,9 @@ class SimilarStepsTest {
     }
 
     private static String saved(int format, List<PlannedStep> steps) {
-        return new PlanDocument(format, "c", "", 0, false, Map.of(), List.of(), 0, Set.of(), List.of(), steps).write();
+        return new PlanDocument(
+                        format, "c", "", 0, false, List.of(), Map.of(), List.of(), 0, Set.of(), List.of(), steps)
+                .write();
     }
 
     @Test

@@ -322,7 +322,7 @@ class SavedPlanTest {
         var tree = (ObjectNode) JSON.readTree(saved(CURIOUS));
         tree.put("format", 1);
         assertThrows(KhaException.class, () -> Plan.read(bench.cluster, tree.toString()));
-        tree.remove(List.of("identity", "destroys", "revision", "updatesHistory"));
+        tree.remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights"));
         var read = Plan.read(bench.cluster, tree.toString());
         assertEquals(tree, JSON.readTree(read.toJson()));
         var copy = read.with(read.steps(), List.of(), 0);

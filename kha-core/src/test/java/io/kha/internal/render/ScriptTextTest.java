@@ -2,11 +2,13 @@ package io.kha.internal.render;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +47,18 @@ class ScriptTextTest {
         var text = ScriptText.of(name);
         assertEquals(parsed(Templates.text("scripts/" + name + ".sh")), parsed(text));
         assertFalse(text.lines().anyMatch(line -> line.matches(" *# (?!plan: ).*")), text);
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void aScriptThatRestartsSomethingTellsPlans(String name) {
+        var text = Templates.text("scripts/" + name + ".sh");
+        var restarts = Pattern.compile(
+                "systemctl (try-)?(restart|stop|reboot)|replace_pod|restart_kubelet|roll_kube_proxy|set_image");
+        var called = text.startsWith("# plan: "); // others are libraries
+        assertTrue(
+                !called || !restarts.matcher(ScriptText.of(name)).find() || text.contains("\n# effect: "),
+                "add a line `# effect: VERB PROGRAM..`, or `# effect: none: WHY`");
     }
 
     /** Bash prints a function without comments, and does not run it. */

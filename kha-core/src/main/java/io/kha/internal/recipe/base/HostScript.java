@@ -3,9 +3,11 @@ package io.kha.internal.recipe.base;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
+import io.kha.internal.model.CommandText;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.ScriptText;
 import io.kha.internal.shell.Words;
+import io.kha.internal.util.Annotated;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,17 @@ import org.jspecify.annotations.Nullable;
  * @param awaiting the programs that the script waits for
  */
 public record HostScript(String name, List<String> arguments, String functions, Awaiting awaiting) {
+    /** Tells a call of kha's script from a user's command with the same words. */
+    private record Call(String name) {}
+
+    /** What users can feel of an operation that calls a script: a verb, and the programs or the release that it is about. */
+    public static Optional<String> effect(Op.Exec exec) {
+        var argv = exec.argv();
+        return Annotated.note(argv, Call.class)
+                .flatMap(call -> ScriptText.effect(call.name()))
+                .map(line -> CommandText.filled(line, argv.subList(3, argv.size())));
+    }
+
     public static HostScript of(String name, String... arguments) {
         return new HostScript(name, List.of(arguments), "", Awaiting.NOTHING);
     }
@@ -91,6 +105,6 @@ public record HostScript(String name, List<String> arguments, String functions, 
     private Op.Exec exec(@Nullable String run, Duration limit, Map<Read<?>, Object> makes) {
         var text = text("\"${@:2}\"");
         var argv = Lists.concat(List.of("bash", "-s", name), arguments);
-        return new Op.Exec(awaiting.by(argv), Content.of(text), run, limit, makes);
+        return new Op.Exec(new Annotated<>(awaiting.by(argv), new Call(name)), Content.of(text), run, limit, makes);
     }
 }

@@ -1,4 +1,5 @@
 # plan: give kubeadm-config and the backup's add-ons the definition's settings
+# effect: none: the plan tells of the restore as a whole
 # shellcheck disable=SC2154 # addons.sh sets these variables
 within 180 'the ConfigMap kubeadm-config cannot be written' upload_config
 if addon daemonset/kube-proxy; then

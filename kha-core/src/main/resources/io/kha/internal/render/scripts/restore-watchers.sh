@@ -1,4 +1,5 @@
 # plan: restart the DaemonSets and Deployments of kube-system and kube-flannel
+# effect: roll kube-system kube-flannel
 # etcd's revision has gone back, so their watches would never see a change again (kubernetes#107457).
 for namespace in kube-system kube-flannel; do
   within 120 "the API does not list the workloads of $namespace" as_master -n $namespace get daemonsets,deployments \

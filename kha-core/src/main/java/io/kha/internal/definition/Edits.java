@@ -1,0 +1,197 @@
+package io.kha.internal.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kha.Highlight;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.SecretRule;
+import io.kha.internal.util.YamlTrees;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The difference of two definitions in normal form, in the user's words. It goes by their shape, so a new key needs nothing here. */
+public final class Edits {
+    private static final int LONGEST = 60;
+    private static final String HIDDEN = "...";
+
+    /** Keys that add nothing to those beneath them. */
+    private static final List<String> SILENT = List.of("kubeadm.extraArgs", "addons.install");
+
+    private final List<Highlight> found = new ArrayList<>();
+
+    /** A place in a definition: its path, and what a person is told. */
+    private record Place(String path, String words) {
+        Place at(String key, String word) {
+            var below = path.isEmpty() ? key : path + "." + key;
+            return new Place(below, SILENT.contains(below) ? "" : (words + " " + word).strip());
+        }
+
+        String before(String change) {
+            return words.isEmpty() ? change : words + ": " + change;
+        }
+    }
+
+    private Edits() {}
+
+    public static List<Highlight> between(NormalForm before, NormalForm after) {
+        var edits = new Edits();
+        var wanted = tree(after);
+        edits.fields(new Place("", ""), tree(before), wanted);
+        var addons = entries(wanted.path("addons").path("install"));
+        after.contents().forEach((setting, digest) -> {
+            if (!before.contents().getOrDefault(setting, digest).equals(digest)) {
+                edits.content(setting, addons);
+            }
+        });
+        return edits.found;
+    }
+
+    private static JsonNode tree(NormalForm form) {
+        return SecretRule.maskedTree(
+                YamlTrees.ifReadable(form.yaml()).stream().findFirst().orElse(MissingNode.getInstance()));
+    }
+
+    /** A file or a secret value has changed, unless the definition itself shows that. */
+    private void content(String setting, Map<String, JsonNode> addons) {
+        var name = setting.replaceFirst("^addons\\.", "");
+        var addon = addons.getOrDefault(name.replaceFirst("\\.values$", ""), MissingNode.getInstance());
+        var place = addon.isMissingNode()
+                ? new Place(setting, setting.replaceFirst("\\.", " ").replaceFirst("\\.", " "))
+                : new Place("addons.install." + name, kind(addon) + " " + name.replace(".values", " values"));
+        var shown = Pattern.compile(
+                Pattern.quote(place.path()) + (name.endsWith(".values") ? "(\\..*)?" : "(\\.text|\\.manifests)?"));
+        if (found.stream().noneMatch(edit -> shown.matcher(edit.subject()).matches())) {
+            add(place, HIDDEN, HIDDEN, place.before("the content has changed"));
+        }
+    }
+
+    private void fields(Place place, JsonNode before, JsonNode after) {
+        var keys = new LinkedHashSet<String>();
+        after.fieldNames().forEachRemaining(keys::add);
+        before.fieldNames().forEachRemaining(keys::add);
+        keys.forEach(key -> field(place, key, before.path(key), after.path(key)));
+    }
+
+    private void field(Place parent, String key, JsonNode before, JsonNode after) {
+        if (before.equals(after)) {
+            return;
+        }
+        var place = parent.at(key, key.equals("version") && after.isValueNode() && before.isValueNode() ? "" : key);
+        var present =
+                Stream.of(before, after).filter(node -> !node.isMissingNode()).toList();
+        var filled = !before.isEmpty() || !after.isEmpty();
+        var was = shown(before);
+        var is = shown(after);
+        // A file comes and goes as a whole.
+        var file = present.size() == 1
+                && !parent.path().contains(".values")
+                && !key.equals("values")
+                && Stream.of("file", "text", "secret", "env").anyMatch(present.get(0)::has);
+        if (file) {
+            add(
+                    place,
+                    was.isEmpty() ? "" : HIDDEN,
+                    is.isEmpty() ? "" : HIDDEN,
+                    parent.before((is.isEmpty() ? "- " : "+ ") + key));
+        } else if (filled && present.stream().allMatch(JsonNode::isObject)) {
+            fields(place, before, after);
+        } else if (filled && present.stream().allMatch(JsonNode::isArray)) {
+            items(parent, key, entries(before), entries(after));
+        } else if (before.isMissingNode()) {
+            add(place, was, is, parent.before("+ " + key + (is.equals(HIDDEN) ? "" : "=" + is)));
+        } else if (after.isMissingNode()) {
+            var lost = (was.equals(HIDDEN) ? "" : "=" + was)
+                    + (parent.path().endsWith(".labels") ? "" : " (its default holds)");
+            add(place, was, is, parent.before("- " + key + lost));
+        } else {
+            var hidden = was.equals(HIDDEN) || is.equals(HIDDEN);
+            add(place, was, is, hidden ? place.before("changed") : place.words() + " " + was + " -> " + is);
+        }
+    }
+
+    private void items(Place parent, String key, Map<String, JsonNode> before, Map<String, JsonNode> after) {
+        var list = parent.at(key, key);
+        // A list of the top level names one of its kind: "+ worker 10.0.0.23".
+        var place = parent.path().isEmpty() ? new Place(key, key.replaceFirst("s$", "")) : list;
+        int earlier = found.size();
+        // What goes comes first: a long list is cut at its end.
+        before.forEach((id, item) -> {
+            if (!after.containsKey(id)) {
+                add(list.at(id, ""), entry(item), "", signed("-", parent, place, item));
+            }
+        });
+        after.forEach((id, item) -> {
+            var former = before.getOrDefault(id, MissingNode.getInstance());
+            if (former.isMissingNode()) {
+                add(list.at(id, ""), "", entry(item), signed("+", parent, place, item));
+            } else if (former.isObject() && item.isObject()) {
+                fields(place.at(id, (kind(item) + " " + id).strip()), former, item);
+            } else if (!former.equals(item)) {
+                add(
+                        list.at(id, ""),
+                        shown(former),
+                        shown(item),
+                        place.words() + " " + shown(former) + " -> " + shown(item));
+            }
+        });
+        if (found.size() == earlier) {
+            add(list, HIDDEN, HIDDEN, list.before("the order changes"));
+        }
+    }
+
+    private static String signed(String sign, Place parent, Place list, JsonNode item) {
+        return parent.path().isEmpty()
+                ? sign + " " + list.words() + " " + entry(item)
+                : list.before(sign + " " + entry(item));
+    }
+
+    /** The entries of a list by their names; those without one are their own. */
+    private static Map<String, JsonNode> entries(JsonNode list) {
+        var entries = new LinkedHashMap<String, JsonNode>();
+        for (var item : list) {
+            var id = item.isValueNode()
+                    ? item.asText()
+                    : item.path("name").asText(item.path("address").asText(item.toString()));
+            entries.put(entries.containsKey(id) ? id + " #" + entries.size() : id, item);
+        }
+        return entries;
+    }
+
+    private static String kind(JsonNode item) {
+        return item.has("chart") ? "chart" : item.has("manifests") ? "manifests" : "";
+    }
+
+    private static String entry(JsonNode item) {
+        if (!item.has("name")) {
+            return shown(item);
+        }
+        var hosts = item.has("hosts")
+                ? "with " + Lists.few(List.copyOf(entries(item.get("hosts")).keySet()))
+                : "";
+        return Stream.of(
+                        kind(item),
+                        shown(item.get("name")),
+                        shown(item.path("address")),
+                        shown(item.path("version")),
+                        hosts)
+                .filter(word -> !word.isEmpty())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String shown(JsonNode value) {
+        var text = value.isContainerNode() ? value.toString().replace("\"", "") : value.asText();
+        return text.length() > LONGEST || text.contains("\n")
+                ? HIDDEN
+                : text.isEmpty() && value.isTextual() ? "\"\"" : text;
+    }
+
+    private void add(Place place, String before, String after, String text) {
+        found.add(Highlight.of(Highlight.EDIT, place.path(), before, after, List.of(), text));
+    }
+}

@@ -1,0 +1,106 @@
+package io.kha.internal.document;
+
+import io.kha.Highlight;
+import io.kha.internal.util.Lists;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** A plan's highlights as the lines that follow its first. */
+public final class HighlightsText {
+    /** With the plan's first line they are ten. */
+    private static final int LINES = 9;
+
+    private static final int WIDTH = 90;
+    private static final String INDENT = " ".repeat(10);
+
+    private HighlightsText() {}
+
+    /** At most nine lines. Each label gets one in turn, so that a hundred edits do not hide an effect. */
+    public static String brief(List<Highlight> highlights) {
+        var sections = grouped(highlights, HighlightsText::label);
+        var room = new int[sections.size()];
+        for (int turn = 0, left = LINES; turn < LINES; turn++) {
+            for (int i = room.length - 1; i >= 0 && left > 0; i--) {
+                if (room[i] < sections.get(i).size()) {
+                    room[i]++;
+                    left--;
+                }
+            }
+        }
+        var text = new StringBuilder();
+        for (int i = 0; i < room.length; i++) {
+            text.append(labelled(sections.get(i), fitted(sections.get(i), room[i])));
+        }
+        return text.toString();
+    }
+
+    /** All of them under a heading; nothing if {@link #brief} has a line for each. */
+    public static String whole(List<Highlight> highlights) {
+        return highlights.size() <= LINES
+                ? ""
+                : grouped(highlights, HighlightsText::label).stream()
+                        .map(section -> labelled(section, texts(section)))
+                        .collect(Collectors.joining("", "\nIn full:\n", ""));
+    }
+
+    private static String label(Highlight highlight) {
+        return switch (highlight.kind()) {
+            case Highlight.PURPOSE -> "Purpose:";
+            case Highlight.EDIT -> "Changed:";
+            case Highlight.REVERT -> "Reverts:";
+            case Highlight.DRIFT -> "Drifted:";
+            case Highlight.DUE -> "Due:";
+            case Highlight.EFFECT -> "Effects:";
+            default -> "History:";
+        };
+    }
+
+    private static String labelled(List<Highlight> section, List<String> lines) {
+        var label = label(section.get(0));
+        return label + INDENT.substring(label.length()) + String.join("\n" + INDENT, lines) + "\n";
+    }
+
+    /** First the edits of one part of the definition share a line; then the last line takes all that is left. */
+    private static List<String> fitted(List<Highlight> section, int room) {
+        if (section.size() <= room) {
+            return texts(section);
+        }
+        var groups = grouped(section, HighlightsText::part);
+        int alone = Math.min(groups.size(), room) - 1;
+        var rest = groups.stream().skip(alone).flatMap(List::stream).toList();
+        return Lists.with(groups.subList(0, alone), rest).stream()
+                .map(HighlightsText::shared)
+                .toList();
+    }
+
+    private static String shared(List<Highlight> some) {
+        var line = new StringBuilder(some.get(0).toString());
+        int shown = 1;
+        while (shown < some.size() && line.length() + some.get(shown).toString().length() < WIDTH) {
+            line.append("; ").append(some.get(shown++));
+        }
+        var parts =
+                some.stream().skip(shown).map(HighlightsText::part).distinct().toList();
+        return parts.isEmpty()
+                ? line.toString()
+                : line + "; and " + (some.size() - shown) + " more: " + Lists.few(parts);
+    }
+
+    private static String part(Highlight highlight) {
+        var keys = highlight.subject().split("\\.", -1);
+        return keys.length > 2 && keys[1].matches("[a-z][a-zA-Z]+") ? keys[0] + "." + keys[1] : keys[0];
+    }
+
+    private static List<String> texts(List<Highlight> some) {
+        return some.stream().map(Highlight::toString).toList();
+    }
+
+    private static List<List<Highlight>> grouped(List<Highlight> all, Function<Highlight, String> key) {
+        return new ArrayList<>(all.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+}

@@ -1,0 +1,107 @@
+package io.kha.internal.recipe;
+
+import io.kha.Highlight;
+import io.kha.PlannedStep;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.util.Lists;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.UnitState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The work of a plan that no edit explains. It is called drift only where nothing else can be its cause. */
+record Drift(Draft plan, PlanHosts hosts) {
+    /** All work, without a word on its cause. */
+    List<Highlight> due() {
+        return found(Highlight.DUE, this::reason);
+    }
+
+    /** Scripts, keys and programs may be due to a changed secret or to time, and then so may the steps that follow them. */
+    List<Highlight> withoutEdits() {
+        var plain = plan.steps().stream()
+                .flatMap(step -> plan.ops().apply(step).stream())
+                .noneMatch(op ->
+                        op instanceof Op.Exec || (op.content() != null && !(op.content() instanceof Content.Text)));
+        return Lists.concat(
+                found(Highlight.DRIFT, step -> lapsed(step, List.of())
+                        .or(() -> reason(step).filter(any -> plain && changes(step)))),
+                found(Highlight.DUE, step -> reason(step)
+                        .filter(any -> lapsed(step, List.of()).isEmpty() && !(plain && changes(step)))));
+    }
+
+    /** Any file may differ because of an edit. What has lapsed although its files are right has drifted. */
+    List<Highlight> beside(List<Highlight> edits) {
+        return found(Highlight.DRIFT, step -> lapsed(step, edits));
+    }
+
+    private boolean changes(PlannedStep step) {
+        return plan.ops().apply(step).stream().anyMatch(Op::changes);
+    }
+
+    /** Steps that only wait, or may need nothing, are left out, unless the plan has no others. */
+    private Optional<String> reason(PlannedStep step) {
+        if (!hosts.runs(hosts.named(step.host()))) {
+            return Optional.of("not in the cluster, and is set up");
+        }
+        return (changes(step) && !step.open())
+                        || plan.steps().stream().noneMatch(other -> changes(other) && !other.open())
+                ? Optional.of(step.reason() + " (" + step.id() + ")")
+                : Optional.empty();
+    }
+
+    private Optional<String> lapsed(PlannedStep step, List<Highlight> edits) {
+        var host = hosts.named(step.host());
+        var lapses = new LinkedHashMap<String, String>();
+        for (var op : plan.ops().apply(step)) {
+            if (op instanceof Op.Sysctl it) {
+                lapses.put(it.key(), it.key() + " is not " + it.value());
+            } else if (op instanceof Op.LoadModule it) {
+                lapses.put(it.name(), "the module " + it.name() + " is not loaded");
+            } else if (op instanceof Op.Unit it) {
+                var name = it.name().replace(".service", "");
+                if (it.action() != Op.Unit.Action.DISABLE
+                        && Known.orElse(() -> isDown(plan.fleet().seen(host).unit(it.name())), false)) {
+                    lapses.put(name, name + " does not run");
+                }
+            } else if (op.changes()) {
+                return Optional.empty();
+            }
+        }
+        var edited = edits.stream().anyMatch(edit -> lapses.keySet().stream().anyMatch(edit.toString()::contains));
+        return lapses.isEmpty() || edited || !hosts.runs(host)
+                ? Optional.empty()
+                : Optional.of(Lists.few(List.copyOf(lapses.values())));
+    }
+
+    private static boolean isDown(UnitState unit) {
+        return unit.enabled().equals("enabled") && !unit.isActive();
+    }
+
+    /** Hosts with the same words share a highlight. */
+    private List<Highlight> found(String kind, Function<PlannedStep, Optional<String>> words) {
+        var alike = new LinkedHashMap<String, List<PlannedStep>>();
+        plan.steps().forEach(step -> words.apply(step)
+                .ifPresent(text ->
+                        alike.computeIfAbsent(text, any -> new ArrayList<>()).add(step)));
+        return alike.entrySet().stream()
+                .map(same -> {
+                    var where = same.getValue().stream()
+                            .map(PlannedStep::host)
+                            .distinct()
+                            .toList();
+                    return Highlight.of(
+                            kind,
+                            same.getValue().get(0).id(),
+                            "",
+                            "",
+                            where,
+                            hosts.counted(where, "host") + ": " + same.getKey());
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,252 @@
+package io.kha.internal.recipe;
+
+import io.kha.Highlight;
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.internal.recipe.base.Disruptive;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.render.PodRoutes;
+import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.step.Destructive;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.transport.Op;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a cluster's users will feel of a plan: from its operations, the headers of its scripts, and the outages that its steps declare. */
+final class Effects {
+    private static final String APISERVER = "kube-apiserver";
+
+    /** The gravest first; other verbs follow. */
+    private static final List<String> ORDER = List.of("unknown", "drain", "wipe", "reboot", "stop", "restart");
+
+    /** Their restart is nothing to a node that is drained. */
+    private static final Set<String> UNDER_PODS = Set.of("kubelet", "containerd", "docker", "kube-proxy");
+
+    /** These units of kha's only keep routes and lists up to date. */
+    private static final Set<String> UNFELT = Set.of(PodRoutes.UNIT, ReadyApiservers.UNIT);
+
+    private static final Pattern WORKLOAD =
+            Pattern.compile("/apis/apps/\\w+/namespaces/([^/]+)/(?:deployment|daemonset|statefulset)s/([^/?]+).*");
+
+    private record Act(String verb, String object) {
+        /** A program has one name, as a unit, a container or a pod. */
+        Act {
+            object =
+                    verb.equals("restart") || verb.equals("stop") ? object.replaceAll("^kha-|\\.service$", "") : object;
+        }
+    }
+
+    private final Draft plan;
+    private final PlanHosts hosts;
+    private final Set<Outage> outages;
+    private final Map<Act, Set<String>> places = new LinkedHashMap<>();
+    private final Map<Act, Integer> atOnce = new HashMap<>();
+
+    private Effects(Draft plan, PlanHosts hosts) {
+        this.plan = plan;
+        this.hosts = hosts;
+        this.outages = Outages.felt(plan);
+    }
+
+    static List<Highlight> of(Draft plan, PlanHosts hosts) {
+        var effects = new Effects(plan, hosts);
+        var placements = plan.recipe().placements().stream()
+                .collect(Collectors.toMap(placement -> placement.step().id(), placement -> placement));
+        plan.steps().stream()
+                .collect(Collectors.groupingBy(PlannedStep::id, LinkedHashMap::new, Collectors.toList()))
+                .forEach((id, steps) -> effects.add(placements.get(id), steps));
+        return effects.highlights();
+    }
+
+    /** The steps of add-ons have no placement of their own. */
+    private void add(@Nullable Placement placement, List<PlannedStep> steps) {
+        var found = new LinkedHashMap<Act, Set<String>>();
+        for (var step : steps) {
+            var host = hosts.named(step.host());
+            // Most plans show the most that kha's own add-ons could need, which is seldom needed.
+            var bound = step.open()
+                    && host.equals(Fleet.API)
+                    && StepId.of(step.id()).isPresent();
+            var ops = bound ? List.<Op>of() : plan.ops().apply(step);
+            Stream.concat(ops.stream().flatMap(op -> acts(op, host)), declared(placement, host, ops))
+                    .filter(act -> hosts.runs(host) || act.verb().equals("wipe"))
+                    .forEach(act -> found.computeIfAbsent(act, any -> new LinkedHashSet<>())
+                            .add(host.name()));
+        }
+        found.forEach((act, where) -> {
+            places.computeIfAbsent(act, any -> new LinkedHashSet<>()).addAll(where);
+            atOnce.merge(act, Math.min(where.size(), atOnce(placement)), Math::max);
+        });
+    }
+
+    private int atOnce(@Nullable Placement placement) {
+        if (placement == null || !placement.rolling()) {
+            return Integer.MAX_VALUE;
+        }
+        var cluster = plan.fleet().cluster();
+        return placement.step() instanceof MaintenanceStep step
+                ? step.groups(List.copyOf(placement.where().apply(cluster)), cluster).stream()
+                        .mapToInt(
+                                group -> Math.min(group.atOnce(), group.hosts().size() - 1))
+                        .reduce(1, Math::max)
+                : 1;
+    }
+
+    private Stream<Act> acts(Op op, Host host) {
+        if (op instanceof Op.Exec exec) {
+            return HostScript.effect(exec).stream().flatMap(line -> {
+                var words = List.of(line.split(" ", -1));
+                return (words.size() == 1 ? Stream.of("") : words.stream().skip(1))
+                        .map(object -> new Act(words.get(0), object));
+            });
+        }
+        if (op instanceof Op.Unit unit
+                && !unit.name().endsWith(".timer")
+                && !UNFELT.contains(unit.name())
+                && Known.orElse(() -> plan.fleet().seen(host).unit(unit.name()).isActive(), true)) {
+            return switch (unit.action()) {
+                case RESTART, RESTART_NO_WAIT -> Stream.of(new Act("restart", unit.name()));
+                case STOP -> Stream.of(new Act("stop", unit.name()));
+                default -> Stream.empty();
+            };
+        }
+        if (op instanceof Op.RunContainer container) {
+            return Stream.of(new Act("restart", container.spec().name()));
+        }
+        return op instanceof Op.Api api
+                ? WORKLOAD.matcher(api.path())
+                        .results()
+                        .map(it -> new Act(
+                                api.method().equals("DELETE") ? "delete" : "apply", it.group(1) + "/" + it.group(2)))
+                : Stream.empty();
+    }
+
+    /** A step that drains declares what may happen on the drained node; its operations tell what does. */
+    private Stream<Act> declared(@Nullable Placement placement, Host host, List<Op> ops) {
+        if (placement == null || (placement.step() instanceof Destructive it && it.drains())) {
+            return Stream.empty();
+        }
+        var step = placement.step();
+        if (step instanceof Disruptive disruptive) {
+            var outages = disruptive.outages(host, plan.fleet().cluster(), ops);
+            return Stream.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART)
+                    .filter(outages::contains)
+                    .map(outage -> new Act("restart", outage == Outage.ETCD_RESTART ? "etcd" : APISERVER));
+        }
+        var commands = ops.stream().anyMatch(op -> op instanceof Op.Exec || op instanceof Op.Api);
+        var own = Stream.of("io.kha.internal.", "io.kha.k8s.internal.")
+                .anyMatch(step.getClass().getName()::startsWith);
+        return commands && !own ? Stream.of(new Act("unknown", step.id())) : Stream.empty();
+    }
+
+    private List<Highlight> highlights() {
+        var all = new ArrayList<Highlight>();
+        outages.forEach(outage -> all.add(effect(
+                "outage", List.of(), outage.warning(plan.fleet().cluster()).what())));
+        // Who loses the whole API need not hear of each program.
+        var total = outages.contains(Outage.RESET) || outages.contains(Outage.RESTORE);
+        var alike = new LinkedHashMap<List<Object>, List<Act>>();
+        places.keySet().stream()
+                .filter(act -> !where(act).isEmpty() && (!total || act.verb().equals("wipe")))
+                .sorted(Comparator.comparing(
+                        act -> ORDER.contains(act.verb()) ? ORDER.indexOf(act.verb()) : ORDER.size()))
+                .forEach(act -> alike.computeIfAbsent(
+                                List.of(act.verb(), where(act), pace(act), remark(act)), any -> new ArrayList<>())
+                        .add(act));
+        for (var acts : alike.values()) {
+            var first = acts.get(0);
+            var objects = acts.stream().map(Act::object).toList();
+            var onHosts = ORDER.contains(first.verb()) || first.verb().equals("defragment");
+            all.add(effect(
+                    (first.verb() + " " + String.join(" ", objects)).strip(),
+                    onHosts ? where(first) : List.of(),
+                    text(first, Lists.few(objects)) + (onHosts ? pace(first) : "") + remark(first)));
+        }
+        return all.isEmpty() ? List.of(effect("none", List.of(), "no drain, no reboot; all programs run on")) : all;
+    }
+
+    /** The hosts of an act, without those on which a graver one hides it. */
+    private List<String> where(Act act) {
+        var where = new LinkedHashSet<>(places.getOrDefault(act, Set.of()));
+        if (act.verb().equals("restart") || act.verb().equals("stop")) {
+            where.removeAll(places.getOrDefault(new Act("wipe", ""), Set.of()));
+            if (UNDER_PODS.contains(act.object())) {
+                where.removeAll(places.getOrDefault(new Act("drain", ""), Set.of()));
+            }
+        }
+        if (act.verb().equals("stop")) {
+            where.removeAll(places.getOrDefault(new Act("restart", act.object()), Set.of()));
+        }
+        var absent = act.object().equals("kube-proxy")
+                && !plan.fleet().cluster().serviceProxy().isKubeProxy();
+        return absent ? List.of() : List.copyOf(where);
+    }
+
+    private String text(Act act, String objects) {
+        var where = where(act);
+        return switch (act.verb()) {
+            case "drain" -> "drains " + hosts.counted(where, "node");
+            case "wipe" -> "wipes " + hosts.counted(where, "host");
+            case "reboot" -> "updates the packages of " + hosts.counted(where, "host") + " and reboots if needed";
+            case "roll" -> "replaces the pods of " + objects + ", by a rolling update";
+            case "apply" -> "changes the workloads " + objects + "; pods are replaced if their template changes";
+            case "delete" -> "deletes the workloads " + objects;
+            case "helm-upgrade" -> "Helm installs or upgrades " + objects + "; pods that it changes are replaced";
+            case "helm-uninstall" -> "Helm uninstalls " + objects;
+            case "unknown" ->
+                "runs " + objects + ", whose effects kha does not know, on " + hosts.counted(where, "host");
+            default ->
+                act.verb() + "s "
+                        + (objects.equals(APISERVER) && where.size() > 1
+                                ? where.size() + " apiservers"
+                                : objects.replace("kubelet", "the kubelet") + " on "
+                                        + hosts.counted(where, UNDER_PODS.contains(act.object()) ? "node" : "host"));
+        };
+    }
+
+    private String pace(Act act) {
+        int most = atOnce.getOrDefault(act, 1);
+        int count = where(act).size();
+        return count == 1
+                ? ""
+                : most == 1 ? ", one at a time" : most >= count ? ", all at once" : ", up to " + most + " at a time";
+    }
+
+    private String remark(Act act) {
+        var away = !Collections.disjoint(outages, EnumSet.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
+        var stays = !away && atOnce.getOrDefault(act, 1) == 1 ? "; the API stays" : "";
+        return switch (act.verb().equals("restart") ? act.object() : act.verb()) {
+            case "reboot" -> away ? "" : "; the API stays";
+            case APISERVER, "etcd" -> stays;
+            case "kubelet", "containerd" -> "; pods run on";
+            case "keepalived" -> "; the VIP may move";
+            case "nginx" -> "; clients of the API connect again";
+            case "docker" -> "; its containers may restart";
+            default -> "";
+        };
+    }
+
+    private static Highlight effect(String subject, List<String> hosts, String text) {
+        return Highlight.of(Highlight.EFFECT, subject, "", "", hosts, text);
+    }
+}

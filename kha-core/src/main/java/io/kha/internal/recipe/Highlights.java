@@ -1,0 +1,152 @@
+package io.kha.internal.recipe;
+
+import io.kha.Highlight;
+import io.kha.Host;
+import io.kha.internal.definition.Edits;
+import io.kha.internal.definition.NormalForm;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.util.Lists;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a plan begins with: its purpose or the edits since the last apply, then what is found on the hosts, then what will be felt. */
+public final class Highlights {
+    private Highlights() {}
+
+    /**
+     * The highlights of a plan. One that is refused has only edits, which may be its cause.
+     *
+     * @param applies whether the plan's recipe applies the definition
+     * @param version that of this kha
+     */
+    public static List<Highlight> of(Draft plan, boolean applies, String version, boolean refused) {
+        if (plan.steps().isEmpty() && !refused) {
+            return List.of();
+        }
+        var hosts = new PlanHosts(plan.fleet());
+        var purpose = Purpose.of(plan.fleet().cluster(), plan.steps(), hosts, applies);
+        var changes = applies && purpose.isEmpty() ? changes(plan, hosts, version, refused) : List.<Highlight>of();
+        return refused ? changes : Lists.concat(purpose, changes, Effects.of(plan, hosts));
+    }
+
+    private static List<Highlight> changes(Draft plan, PlanHosts hosts, String version, boolean refused) {
+        var history = History.of(plan.fleet());
+        var drift = new Drift(plan, hosts);
+        var unfinished = history.newest().filter(entry -> !entry.ended()).stream()
+                .map(entry ->
+                        said("unfinished", named(entry) + " has not ended; this plan also has what that left to do"))
+                .toList();
+        if (history.applied().isEmpty()) {
+            if (refused) {
+                return List.of();
+            }
+            var seen = seenOnHosts(plan, hosts);
+            var none = said("unrecorded", "no apply is recorded yet, so kha compares with the hosts alone");
+            return Lists.concat(
+                    seen, unfinished.isEmpty() ? List.of(none) : unfinished, seen.isEmpty() ? drift.due() : List.of());
+        }
+        var last = history.applied().orElseThrow();
+        var form = NormalForm.of(plan.fleet().cluster(), plan.fleet().inventory());
+        var edits = Edits.between(last.form(), form);
+        var all = new ArrayList<>(Lists.concat(edits, reverted(edits, form, history)));
+        if (refused) {
+            return all;
+        }
+        all.addAll(unfinished);
+        if (edits.isEmpty()) {
+            var secrets = form.needs().isEmpty() ? "" : "; its secrets and programs are not compared";
+            all.add(said("unchanged", "the definition is that of " + named(last) + secrets));
+        }
+        if (!unfinished.isEmpty()) {
+            all.addAll(edits.isEmpty() ? drift.due() : List.of());
+        } else if (!last.kha().equals(version)) {
+            all.add(said("kha", "that apply was made by kha " + last.kha() + "; this version may want other files"));
+            all.addAll(edits.isEmpty() ? drift.due() : List.of());
+        } else {
+            all.addAll(edits.isEmpty() ? drift.withoutEdits() : drift.beside(edits));
+        }
+        return all;
+    }
+
+    /** An edit takes back the applies that have changed its setting since that last had the wanted value. */
+    private static List<Highlight> reverted(List<Highlight> edits, NormalForm wanted, History history) {
+        var ended = history.entries().stream().filter(History.Entry::ended).toList();
+        // A host that has left is dropped from that list as a matter of course.
+        var open = edits.stream()
+                .filter(edit -> !edit.subject().startsWith("leaving"))
+                .map(Highlight::subject)
+                .collect(Collectors.toSet());
+        var back = new ArrayList<List<Highlight>>();
+        var undone = new ArrayList<String>();
+        for (int at = 0; at + 1 < ended.size() && !open.isEmpty(); at++) {
+            var former = ended.get(at + 1).form();
+            back.add(Edits.between(former, ended.get(at).form()).stream()
+                    .filter(edit -> open.contains(edit.subject()))
+                    .toList());
+            if (!back.get(at).isEmpty()) {
+                Set<String> differing = Edits.between(former, wanted).stream()
+                        .map(Highlight::subject)
+                        .collect(Collectors.toSet());
+                open.stream().filter(key -> !differing.contains(key)).forEach(undone::add);
+                open.retainAll(differing);
+            }
+        }
+        var found = new ArrayList<Highlight>();
+        for (int at = 0; at < back.size(); at++) {
+            var texts = back.get(at).stream()
+                    .filter(edit -> undone.contains(edit.subject()))
+                    .map(Highlight::toString)
+                    .toList();
+            if (!texts.isEmpty()) {
+                var text = named(ended.get(at)) + ", which made: " + Lists.few(texts);
+                found.add(Highlight.of(
+                        Highlight.REVERT, String.valueOf(ended.get(at).number()), "", "", List.of(), text));
+            }
+        }
+        return found;
+    }
+
+    /** Without a history, the hosts still tell their version, and which of them come and go. */
+    private static List<Highlight> seenOnHosts(Draft plan, PlanHosts hosts) {
+        var fleet = plan.fleet();
+        var cluster = fleet.cluster();
+        var wanted = cluster.kubernetes().toString();
+        var version = fleet.answering(cluster.masters()).stream()
+                .flatMap(master -> Known.orEmpty(() -> Pending.runningVersion(fleet.seen(master), cluster)).stream())
+                .limit(1)
+                .map(was -> Highlight.of(
+                        Highlight.EDIT, "kubernetes", was, wanted, List.of(), "kubernetes " + was + " -> " + wanted));
+        var changed =
+                plan.steps().stream().map(step -> hosts.named(step.host())).collect(Collectors.toSet());
+        return Stream.of(
+                        version,
+                        added("masters", "master", cluster.masters().stream().filter(host -> !hosts.runs(host)), hosts),
+                        added("workers", "worker", cluster.workers().stream().filter(host -> !hosts.runs(host)), hosts),
+                        added("leaving", "leaving", cluster.leaving().stream().filter(changed::contains), hosts))
+                .flatMap(edits -> edits)
+                .toList();
+    }
+
+    private static Stream<Highlight> added(String list, String role, Stream<Host> some, PlanHosts hosts) {
+        return some.map(host -> hosts.counted(List.of(host.name()), role))
+                .map(name ->
+                        Highlight.of(Highlight.EDIT, list + "." + name, "", name, List.of(), "+ " + role + " " + name));
+    }
+
+    private static String named(History.Entry entry) {
+        return "apply " + entry.number() + " (" + Instant.parse(entry.began()).truncatedTo(ChronoUnit.SECONDS) + ", by "
+                + entry.author() + ")";
+    }
+
+    private static Highlight said(String subject, String text) {
+        return Highlight.of(Highlight.HISTORY, subject, "", "", List.of(), text);
+    }
+}

@@ -1,0 +1,64 @@
+package io.kha.internal.definition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Highlight;
+import io.kha.internal.document.HighlightsText;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The words for a difference follow from the shape of the definitions, also for keys that no release has. */
+class EditsTest {
+    private static List<Highlight> edits(String before, String after) {
+        return Edits.between(new NormalForm(before, Map.of(), Map.of()), new NormalForm(after, Map.of(), Map.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {novel: {depth: 1}}                    | {novel: {depth: 2}}                      | novel depth 1 -> 2
+            {novel: {depth: 1}}                    | {}                                       | novel: - depth=1 (its default holds)
+            {}                                     | {hardening: {cis: {}}}                   | hardening: + cis={}
+            {endpoint: nodeProxy}                  | {endpoint: {vip: 10.0.0.1}}              | endpoint nodeProxy -> {vip:10.0.0.1}
+            {workers: [a]}                         | {workers: [{address: b, name: w2}]}      | - worker a; + worker w2 b
+            {workers: [a, b]}                      | {workers: [b, a]}                        | workers: the order changes
+            {}                                     | {pools: [{name: gpu, hosts: [a, b]}]}    | + pool gpu with a, b
+            {pools: [{name: p, labels: {a: b}}]}   | {pools: [{name: p}]}                     | pool p labels: - a=b
+            {}                                     | {system: {files: {/etc/a: {text: x}}}}   | system files: + /etc/a
+            {a: {text: "x\\ny"}}                   | {a: {text: "x\\nz"}}                     | a text: changed
+            {a: x}                                 | {a: "\\e[2J"}                            | a x -> \\u001b[2J
+            {a: {}}                                | {a: {password: hunter2}}                 | a: + password=******
+            {a: [{name: DB_TOKEN, value: hunter2}]} | {a: [{name: DB_TOKEN}]}                 | a DB_TOKEN: - value=****** (its default holds)
+            """)
+    void words(String before, String after, String said) {
+        assertEquals(
+                said, edits(before, after).stream().map(Highlight::toString).collect(Collectors.joining("; ")));
+        assertEquals(List.of(), edits(after, after));
+    }
+
+    @Test
+    void aFileWithAnotherContent() {
+        var text = "system: {files: {/etc/a.conf: {file: a.conf}}}";
+        assertEquals(
+                "[system files /etc/a.conf: the content has changed]",
+                Edits.between(
+                                new NormalForm(text, Map.of("system.files./etc/a.conf", "1"), Map.of()),
+                                new NormalForm(text, Map.of("system.files./etc/a.conf", "2"), Map.of()))
+                        .toString());
+    }
+
+    @Test
+    void twoHundredHostsShareALine() {
+        var workers = IntStream.range(0, 200).mapToObj(i -> "10.0.1." + i).toList();
+        var lines = HighlightsText.brief(edits("{runtime: docker}", "{workers: " + workers + "}"))
+                .lines()
+                .toList();
+        assertEquals(2, lines.size(), lines::toString);
+        assertTrue(lines.get(0).endsWith("+ worker 10.0.1.3; and 196 more: workers"), lines::toString);
+    }
+}

@@ -1,0 +1,400 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Binaries;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Definition;
+import io.kha.Etcd;
+import io.kha.Highlight;
+import io.kha.Host;
+import io.kha.Hosts;
+import io.kha.Kha;
+import io.kha.Kubeadm;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.Rotation;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.testing.Fault;
+import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a plan's first ten lines tell somebody who has not seen the change of the definition. */
+class HighlightsTest {
+    private static final String BUILT = """
+            name: prod
+            kubernetes: 1.35.8
+            masters: [10.0.0.11, 10.0.0.12, 10.0.0.13]
+            workers: [10.0.0.21, 10.0.0.22]
+            endpoint: {vip: 10.0.0.10}
+            network: {bridge: 10.244.0.0/16}
+            programs: {apt: {uri: "https://packages.example.org/k8s"}}
+            system: {ports: [8443/tcp], sysctl: {vm.max_map_count: "262144"}}
+            """;
+    private static final String FLAG = "kubeadm: {extraArgs: {apiserver: {event-ttl: 2h}}}\n";
+    private static final String WEB = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web, namespace: default}
+            spec:
+              selector: {matchLabels: {app: web}}
+              template:
+                metadata: {labels: {app: web}}
+                spec: {containers: [{name: web, image: "registry.example.org/web:1"}]}
+            """;
+
+    @TempDir
+    Path folder;
+
+    private SimulatedFleet fleet;
+    private Kha kha;
+
+    @BeforeEach
+    void build() {
+        fleet = Built.fleet(
+                Definition.parse(BUILT), Lists.concat(Hosts.range("10.0.0.11", 3), Hosts.range("10.0.0.21", 3)));
+        kha = Built.kha(fleet);
+    }
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    private Cluster defined(String text) throws IOException {
+        return Definition.read(Files.writeString(folder.resolve("cluster.yaml"), text));
+    }
+
+    private Plan plan(String text) throws IOException {
+        return kha.plan(defined(text));
+    }
+
+    private void apply(String text) throws IOException {
+        kha.apply(plan(text)).orThrow();
+    }
+
+    /** Compares the lines between the first and what follows the highlights; the same in the diff, and in the saved plan. */
+    private static void begins(Plan plan, String expected) {
+        var lines = plan.summary()
+                .lines()
+                .skip(1)
+                .takeWhile(line -> !line.matches("Steps:|[-!] .*"))
+                .toList();
+        var text = String.join("\n", lines) + "\n";
+        assertEquals(expected, text.replaceAll(" \\(\\d{4}-\\S+, by [^)]*\\)", " (..)"), plan::summary);
+        assertTrue(lines.size() < 10 && plan.diff().startsWith(plan + "\n" + text), plan::diff);
+        var saved = Plan.read(plan.cluster(), plan.toJson());
+        assertEquals(plan.highlights(), saved.highlights());
+        assertEquals(plan.summary(), saved.summary());
+    }
+
+    @Test
+    void anUpgrade() throws IOException {
+        var plan = plan(BUILT.replace("1.35.8", "1.36.4"));
+        begins(plan, """
+                Changed:  kubernetes 1.35.8 -> 1.36.4
+                Effects:  drains 5 nodes, one at a time
+                          restarts 3 apiservers, one at a time; the API stays
+                          restarts kube-scheduler, kube-controller-manager on 3 hosts, one at a time
+                          replaces the pods of kube-proxy, CoreDNS, by a rolling update
+                """);
+        var edit = plan.highlights().get(0);
+        assertEquals(
+                List.of(Highlight.EDIT, "kubernetes", "1.35.8", "1.36.4"),
+                List.of(edit.kind(), edit.subject(), edit.before(), edit.after()));
+        assertEquals("drain", plan.highlights().get(1).subject());
+        assertEquals(
+                plan.cluster().hosts().stream().map(Host::name).toList(),
+                plan.highlights().get(1).hosts());
+    }
+
+    @Test
+    void aNewWorker() throws IOException {
+        begins(plan(BUILT.replace("10.0.0.22", "10.0.0.22, 10.0.0.23")), """
+                Changed:  + worker 10.0.0.23
+                Effects:  no drain, no reboot; all programs run on
+                """);
+    }
+
+    @Test
+    void aWorkerThatLeaves() throws IOException {
+        begins(plan(BUILT.replace(", 10.0.0.22", "") + "leaving: [10.0.0.22]"), """
+                Changed:  - worker 10.0.0.22
+                          + leaving 10.0.0.22
+                Effects:  drains 10.0.0.22
+                          wipes 10.0.0.22
+                """);
+    }
+
+    @Test
+    void aFlag_besideDrift() throws IOException {
+        fleet.host("ip-10-0-0-21").sysctl("net.ipv4.ip_forward", "0");
+        begins(plan(BUILT + FLAG), """
+                Changed:  apiserver: + event-ttl=2h
+                Drifted:  10.0.0.21: net.ipv4.ip_forward is not 1
+                Effects:  restarts 3 apiservers, one at a time; the API stays
+                """);
+    }
+
+    @Test
+    void aFieldOfTheKubelets() throws IOException {
+        begins(plan(BUILT + "kubeadm: {kubelet: {maxPods: 60}}"), """
+                Changed:  kubeadm kubelet: + maxPods=60
+                Effects:  restarts the kubelet on 5 nodes, one at a time; pods run on
+                """);
+    }
+
+    @Test
+    void aLostLine() throws IOException {
+        begins(plan(BUILT.replaceFirst("system:.*", "")), """
+                Changed:  system sysctl: - vm.max_map_count=262144 (its default holds)
+                          system ports: - 8443/tcp
+                Effects:  no drain, no reboot; all programs run on
+                """);
+    }
+
+    @Test
+    void anUpdateOfTheHosts() throws IOException {
+        begins(plan(BUILT + "maintenance: {hostUpdate: 2026-12}"), """
+                Changed:  maintenance: + hostUpdate=2026-12
+                Effects:  drains 5 nodes, one at a time
+                          updates the packages of 5 hosts and reboots if needed, one at a time; the API stays
+                """);
+    }
+
+    @Test
+    void aChartAndAnEditedManifest() throws IOException {
+        Files.writeString(folder.resolve("helm"), "#!/bin/sh\n");
+        Files.writeString(folder.resolve("web.yaml"), WEB);
+        var text = BUILT + """
+                addons:
+                  helm: helm
+                  install:
+                    - {name: shop, repository: "oci://example.org", chart: shop, version: 1.0.0, values: {adminPassword: former-one}}
+                    - {name: web, manifests: web.yaml}
+                """;
+        apply(text);
+        Files.writeString(folder.resolve("web.yaml"), WEB.replace("web:1", "web:2"));
+        begins(plan(text.replace("1.0.0", "2.0.0")), """
+                Changed:  chart shop 1.0.0 -> 2.0.0
+                          manifests web: the content has changed
+                Effects:  Helm installs or upgrades shop; pods that it changes are replaced
+                          changes the workloads default/web; pods are replaced if their template changes
+                """);
+        Files.writeString(folder.resolve("web.yaml"), WEB);
+        var plan = plan(text.replace("former-one", "latter-one"));
+        begins(plan, """
+                Changed:  chart shop values: the content has changed
+                Effects:  Helm installs or upgrades shop; pods that it changes are replaced
+                """);
+        assertFalse(plan.highlights().toString().contains("-one"));
+    }
+
+    @Test
+    void anEarlierDefinition() throws IOException {
+        apply(BUILT + FLAG);
+        apply(BUILT + FLAG + "dns: {replicas: 3}");
+        begins(plan(BUILT), """
+                Changed:  dns: - replicas=3 (its default holds)
+                          apiserver: - event-ttl=2h (its default holds)
+                Reverts:  apply 3 (..), which made: dns: + replicas=3
+                          apply 2 (..), which made: apiserver: + event-ttl=2h
+                Effects:  restarts 3 apiservers, one at a time; the API stays
+                          changes the workloads kube-system/coredns; pods are replaced if their template changes
+                """);
+    }
+
+    @Test
+    void driftAlone() throws IOException {
+        fleet.host("ip-10-0-0-12").stop("kha-keepalived.service");
+        fleet.host("ip-10-0-0-22").delete("/etc/sysctl.d/90-kha.conf");
+        begins(plan(BUILT), """
+                History:  the definition is that of apply 1 (..)
+                Drifted:  10.0.0.22: settings are missing, or not set at each boot (host/sysctl)
+                          10.0.0.12: kha-keepalived does not run
+                Effects:  no drain, no reboot; all programs run on
+                """);
+    }
+
+    @Test
+    void anApplyThatHasNotEnded_isNoDrift() throws IOException {
+        var text = BUILT.replace("262144", "524288");
+        fleet.failAlways(
+                point -> point.host().equals("ip-10-0-0-22")
+                        && String.valueOf(point.op()).contains("524288"),
+                Fault.exit(1, "no"));
+        assertTrue(kha.apply(plan(text)) instanceof Outcome.Failed);
+        begins(plan(text), """
+                Changed:  system sysctl vm.max_map_count 262144 -> 524288
+                History:  apply 2 (..) has not ended; this plan also has what that left to do
+                Effects:  no drain, no reboot; all programs run on
+                """);
+        begins(plan(BUILT), """
+                History:  apply 2 (..) has not ended; this plan also has what that left to do
+                          the definition is that of apply 1 (..)
+                Due:      4 hosts: vm.max_map_count is 524288, not 262144 (system/sysctl)
+                Effects:  no drain, no reboot; all programs run on
+                """);
+    }
+
+    @Test
+    void withoutAHistory() throws IOException {
+        Hosts.range("10.0.0.11", 3)
+                .forEach(master -> fleet.host(master.name()).delete("/var/lib/kha/settings/history.json.gz"));
+        begins(plan(BUILT.replace("1.35.8", "1.36.4").replace("10.0.0.22", "10.0.0.22, 10.0.0.23")), """
+                Changed:  kubernetes 1.35.8 -> 1.36.4
+                          + worker 10.0.0.23
+                History:  no apply is recorded yet, so kha compares with the hosts alone
+                Effects:  drains 5 nodes, one at a time
+                          restarts 3 apiservers, one at a time; the API stays
+                          restarts kube-scheduler, kube-controller-manager on 3 hosts, one at a time
+                          replaces the pods of kube-proxy, CoreDNS, by a rolling update
+                """);
+        begins(plan(BUILT + FLAG), """
+                History:  no apply is recorded yet, so kha compares with the hosts alone
+                Due:      3 hosts: changes of apiserver (--event-ttl) (settings/control-plane)
+                Effects:  restarts 3 apiservers, one at a time; the API stays
+                """);
+    }
+
+    @Test
+    void aFirstBuild() throws IOException {
+        var cluster = defined(BUILT);
+        try (var bare = Built.kha(SimulatedFleet.of(cluster))) {
+            begins(bare.plan(cluster), """
+                Purpose:  builds a new cluster of Kubernetes 1.35.8, with containerd
+                          3 masters, 2 workers, an external etcd of 3 members
+                          the API at 10.0.0.10:8443; the pods' network 10.244.0.0/16 (bridge)
+                Effects:  no drain, no reboot; all programs run on
+                """);
+        }
+    }
+
+    @Test
+    void resetsRotationsAndRestores() throws IOException {
+        var cluster = defined(BUILT);
+        begins(kha.resetCluster(cluster), """
+                Purpose:  resets the whole cluster
+                Effects:  this plan destroys the cluster and all its data
+                          wipes 5 hosts, all at once
+                """);
+        begins(kha.resetHosts(cluster, "ip-10-0-0-22"), """
+                Purpose:  takes hosts out of the cluster; the next apply joins those again that the definition names
+                Effects:  drains 10.0.0.22
+                          wipes 10.0.0.22
+                """);
+        begins(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA), """
+                Purpose:  rotates keys, stage 1 of 3: makes new keys, which are trusted beside the old
+                Effects:  this plan restarts every Deployment, StatefulSet and DaemonSet whose pods have a token
+                          restarts 3 apiservers, one at a time; the API stays
+                          restarts kube-controller-manager, kube-scheduler on 3 hosts, one at a time
+                          restarts the kubelet on 5 nodes, one at a time; pods run on
+                          changes the workloads kube-system/kube-proxy, kube-system/coredns; pods are replaced if their template changes
+                """);
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(cluster, backup);
+        begins(kha.restore(cluster, backup), """
+                Purpose:  restores the cluster from a backup
+                Effects:  this plan stops the API, and takes back every change since the backup
+                """);
+    }
+
+    @Test
+    void aHundredEdits_hideNoOtherAndNoEffect() throws IOException {
+        var many = IntStream.range(0, 100).mapToObj(i -> 9000 + i + "/tcp").collect(Collectors.joining(", "));
+        var plan = plan(BUILT.replace("8443/tcp", many) + FLAG + "dns: {replicas: 3}");
+        begins(plan, """
+                Changed:  dns: + replicas=3
+                          apiserver: + event-ttl=2h
+                          system ports: - 8443/tcp; system ports: + 9000/tcp; system ports: + 9001/tcp; and 98 more: system.ports
+                Effects:  restarts 3 apiservers, one at a time; the API stays
+                          changes the workloads kube-system/coredns; pods are replaced if their template changes
+                """);
+        assertTrue(plan.diff().contains("system ports: + 9099/tcp\n"), plan::diff);
+    }
+
+    @Test
+    void workersInBatches() throws IOException {
+        var text = BUILT.replace("10.0.0.22", "10.0.0.22, 10.0.0.23");
+        apply(text);
+        var plan = plan(text + "maintenance: {hostUpdate: now, maxUnavailable: 2}");
+        assertTrue(plan.summary().contains("Effects:  drains 6 nodes, up to 2 at a time\n"), plan::summary);
+    }
+
+    @Test
+    void theOnlyMaster_fromBinaries_withEtcdApart() {
+        var cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
+                .masters("10.0.0.1")
+                .etcd(Etcd.external("10.0.0.5"))
+                .network(Cni.bridge("10.244.0.0/16"))
+                .programs(Built.PROGRAMS)
+                .binaries(Binaries.units()));
+        try (var own = Built.kha(SimulatedFleet.of(cluster))) {
+            var build = own.plan(cluster);
+            assertEquals("build", build.highlights().get(0).subject(), build::summary);
+            own.apply(build).orThrow();
+            begins(
+                    own.plan(cluster.with(
+                            c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "2h"))))),
+                    """
+                    Changed:  apiserver: + event-ttl=2h
+                    Effects:  the API is away while the only apiserver restarts
+                              restarts kube-apiserver on 10.0.0.1
+                    """);
+        }
+    }
+
+    private record Command(String id, String title) implements Step {
+        @Override
+        public List<Read<?>> reads(Scope scope) {
+            return List.of();
+        }
+
+        @Override
+        public Decision decide(Seen seen, Fleet fleet) {
+            return Decision.change(
+                    "always", new Op.Exec(List.of("bash", "-s", "drain"), null, null, Duration.ofMinutes(1), Map.of()));
+        }
+    }
+
+    @Test
+    void aUsersCommandIsNotSaidToBeUnfelt() throws IOException {
+        var recipe = Recipe.of(List.of(Placement.on(Cluster::workers, new Command("site/agent", "the agent runs"))));
+        try (var own = Kha.over(fleet, o -> o.recipe(recipe))) {
+            begins(
+                    own.plan(defined(BUILT)),
+                    "Effects:  runs site/agent, whose effects kha does not know, on 2 hosts, all at once\n");
+        }
+    }
+
+    @Test
+    void aRefusedPlanHasItsErrorsFirst() throws IOException {
+        var lines = plan(BUILT + "dnsDomain: example.local").summary().lines().toList();
+        assertTrue(lines.get(1).startsWith("! error: "), lines::toString);
+        assertEquals("Changed:  + dnsDomain=example.local", lines.get(lines.size() - 1));
+    }
+}
