@@ -70,7 +70,7 @@ public record History(List<Entry> entries) {
             Map<String, String> contents,
             Map<String, String> needs) {
         public Entry {
-            Instant.parse(began);
+            began = Instant.parse(began).toString();
             List.of(author, kha, operation, definition).forEach(Objects::requireNonNull);
             contents = new TreeMap<>(contents);
             needs = new TreeMap<>(needs);
