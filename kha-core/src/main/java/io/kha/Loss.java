@@ -12,6 +12,15 @@ public final class Loss {
     /** A host is wiped: the cluster's keys, files and pods on it are deleted. The name is the host's. */
     public static final String HOST = "host";
 
+    /** A file is deleted that the definition gave to hosts, and no longer has. The name is its path. */
+    public static final String FILE = "file";
+
+    /**
+     * The apiserver loses a key of the user's own encryption file, and with it all data that is still stored with that key. The name is the
+     * provider and the key's name, for example {@code aescbc key1}.
+     */
+    public static final String ENCRYPTION_KEY = "encryption-key";
+
     /** The data of an etcd member is replaced by another state, as in a restore. The name is the host's. */
     public static final String ETCD_DATA = "etcd-data";
 

@@ -22,6 +22,8 @@ final class LossText {
     private static String counted(String kind, int count) {
         return switch (kind) {
             case Loss.HOST -> Plan.counted(count, "host");
+            case Loss.FILE -> Plan.counted(count, "file");
+            case Loss.ENCRYPTION_KEY -> Plan.counted(count, "encryption key");
             case Loss.ETCD_DATA -> "the current data of " + Plan.counted(count, "etcd member");
             case Loss.SNAPSHOTS -> "the snapshots of " + Plan.counted(count, "etcd member");
             case Loss.POD -> Plan.counted(count, "pod");

@@ -123,7 +123,9 @@ final class SampleOperations {
                         .runtime(ContainerRuntime.containerd())
                         .system(s -> s.update())),
                 host -> {});
-        planOn(packaged.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units())), host -> {});
+        planOn(
+                packaged.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units())),
+                host -> host.write("/etc/systemd/system/kubelet.service.d/10-kubeadm.conf", "[Service]\n"));
         planOn(
                 packaged.with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
                         .kubeadm(k -> k.apiserverProxy(true))),

@@ -63,6 +63,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
         host.write("/etc/fstab", "/swap none swap sw 0 0\n");
         host.write("/proc/swaps", "Filename Type Size Used Priority\n/swap file 1024 0 -2\n");
         firewalld(host);
+        host.write("/etc/yum.repos.d/rocky.repo", "[baseos]\n");
         for (var name : "kubeadm kubelet kubectl cni/bridge cni/host-local cni/loopback cni/portmap".split(" ")) {
             write("programs/" + name, "#!/bin/sh\n# " + name + "\n");
         }
@@ -72,7 +73,9 @@ class RecordedHostPlansTest extends WithRecordedPlans {
                 .programs(Programs.folder(folder.resolve("programs")))
                 .kubeadm(k -> k.certificatesDir("/etc/kubernetes/ssl").timeout(Duration.ofMinutes(15)))
                 .images(i -> i.archives(images).login("registry.example.org", "ops", Secret.of("password")))
-                .system(s -> s.selinuxPermissive().proxy(HttpProxy.at("http://proxy.example.org:3128")))));
+                .system(s -> s.selinuxPermissive()
+                        .repository("rocky.repo", "[baseos]\nbaseurl=https://mirror.example.org/rocky\n")
+                        .proxy(HttpProxy.at("http://proxy.example.org:3128")))));
     }
 
     @Test

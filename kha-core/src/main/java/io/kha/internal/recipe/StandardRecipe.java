@@ -79,6 +79,7 @@ import io.kha.internal.recipe.host.KernelModules;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.host.NetworkManager;
 import io.kha.internal.recipe.host.NewHostUpdated;
+import io.kha.internal.recipe.host.OriginalsKept;
 import io.kha.internal.recipe.host.ProxyPlaced;
 import io.kha.internal.recipe.host.RepositoriesPlaced;
 import io.kha.internal.recipe.host.Selinux;
@@ -280,8 +281,9 @@ public final class StandardRecipe {
     /** The identity comes after the snapshot, whose plan could not know a new one. */
     private Done identityAndSources(Checked checked) {
         SnapshotBefore.placements(new SnapshotOccasion.BeforeUpgrade(), checked.claimed().ids().toArray(String[]::new)).forEach(steps::add);
+        steps.on(OriginalsKept::hosts, new OriginalsKept());
         steps.on(HOSTS, new HostIdentity(ClusterIdentity.NONE));
-        steps.on(HostFilesPlaced::hosts, new HostFilesPlaced());
+        steps.on(HostFilesPlaced::hosts, new HostFilesPlaced(true));
         steps.on(HOSTS, new ProxyPlaced());
         steps.on(HOSTS, new RepositoriesPlaced());
         steps.on(Where.when(OutsideAuthority::outside, HOSTS), new SignedCertificatesChecked());

@@ -4,6 +4,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.releases.Release;
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,14 @@ public final class UnitFiles {
             return program.unitPath();
         }
         return program == UnitProgram.FLANNELD ? FLANNELD_SETTINGS : "/etc/kubernetes/" + program.stem();
+    }
+
+    /** The paths of a program's files at which a host may have files of its own. */
+    public static List<String> withPackagesNames(UnitProgram program, Cluster cluster) {
+        return Lists.concat(
+                List.of(program.unitPath(), flagFile(program, cluster)),
+                program == UnitProgram.KUBELET ? List.of(KUBEADM_DROP_IN) : List.of(),
+                hasEnvironmentFiles(cluster) ? List.of(COMMON) : List.of());
     }
 
     /** Whether the text of that file has an argument. */

@@ -60,9 +60,27 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
 
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return !deletes || TimerFiles.wanted(seen.host(), fleet.cluster()).isPresent()
+        return TimerFiles.wanted(seen.host(), fleet.cluster())
+                .map(timer -> beyond(timer.keep(), seen, fleet))
+                .orElseGet(() -> deletes ? TimerFiles.losses(id(), seen.host(), TimerFiles.folders(seen)) : List.of());
+    }
+
+    /** What a lower number deletes with the timer's next snapshot, which counts too. */
+    private List<Loss> beyond(int keep, Seen seen, Fleet fleet) {
+        int before = TimerFiles.found(seen).map(SnapshotTimer::keep).orElse(keep);
+        var folder = TimerFiles.folder(seen.host(), fleet.cluster());
+        int has = before > keep ? SnapshotName.ofTimer(seen, folder).size() : 0;
+        var host = seen.host().name();
+        return has < keep
                 ? List.of()
-                : TimerFiles.losses(StepId.TIMER_SET.id(), seen.host(), TimerFiles.folders(seen));
+                : List.of(Loss.of(
+                        Loss.SNAPSHOTS,
+                        host,
+                        host,
+                        id(),
+                        "the timer keeps " + keep + " snapshots instead of " + before
+                                + ", so its next one deletes the oldest " + (has + 1 - keep) + " of the " + has + " in "
+                                + folder));
     }
 
     private static List<Op> set(SnapshotTimer timer, Seen seen, Fleet fleet) {

@@ -81,6 +81,12 @@ public final class Notes {
     /** The definition's files and folders that kha has written. */
     public static final String FILES = SETTINGS + "files";
 
+    /** The folder with the files of hosts that the control plane has run with, while it is restarted with others. */
+    public static final String FILES_BEFORE = SETTINGS + "files-before";
+
+    /** The files that the host had before kha took them over. The names of their copies begin with this name too. */
+    public static final String ORIGINALS = "/var/lib/kha/originals";
+
     /** The values that the definition's kernel settings had before kha set them. */
     public static final String SYSCTL_FOUND = SETTINGS + "sysctl-found";
 

@@ -10,6 +10,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
@@ -26,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,6 +83,20 @@ public final class SettingsKept extends NamedStep {
         return settings;
     }
 
+    private static Optional<Decision> otherFolders(Seen seen, Cluster cluster) {
+        var unit = seen.text(UnitFiles.flagFile(UnitProgram.KUBELET, cluster));
+        // A value that systemd needs quoted is only recognized if the definition has it too.
+        Function<String, Optional<String>> running = flag -> Optional.ofNullable(
+                        cluster.node(seen.host()).kubeletArgs().get(flag))
+                .filter(value -> UnitFiles.has(unit, "--" + flag + "=" + value, cluster))
+                .or(() -> Pattern.compile("--" + flag + "=([^\\s\"']+)")
+                        .matcher(unit)
+                        .results()
+                        .map(found -> found.group(1))
+                        .findFirst());
+        return unit.contains(UnitFiles.HEAD) ? KubeletState.moved(seen.host(), cluster, running) : Optional.empty();
+    }
+
     /** Refuses a node that was made in the other way than the definition says. */
     public static Decision otherWay(Seen seen, Cluster cluster) {
         return Decision.refused(
@@ -122,6 +138,7 @@ public final class SettingsKept extends NamedStep {
                         .results()
                         .findFirst()
                         .flatMap(name -> Roles.renamed(seen.host(), name.group(1), fleet.cluster()))
+                        .or(() -> otherFolders(seen, fleet.cluster()))
                         .orElseGet(Decision::satisfied)
                 : Decision.refused(
                         seen.host().name(),

@@ -1,16 +1,22 @@
 package io.kha.internal.recipe.components;
 
 import io.kha.Cluster;
+import io.kha.ConfigFile;
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.binaries.HostUnit;
 import io.kha.internal.recipe.binaries.UnitHealth;
+import io.kha.internal.recipe.pki.OwnEncryption;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.FilesInTurn;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Destructive;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
@@ -23,6 +29,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -32,11 +39,23 @@ import java.util.stream.Collectors;
  * programs are well, so a setting with which they do not start stays on one host, also after an interruption.
  */
 public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> programs)
-        implements StepWithId, BatchedStep, Disruptive {
+        implements StepWithId, BatchedStep, Disruptive, Destructive {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(HostUnit.reads(programs, scope), unfinished().read());
+        return Lists.concat(
+                HostUnit.reads(programs, scope),
+                List.of(unfinished().read()),
+                isControlPlane() ? Lists.concat(FilesInTurn.reads(scope), OwnEncryption.reads(scope)) : List.of());
+    }
+
+    private boolean isControlPlane() {
+        return programs.contains(UnitProgram.APISERVER);
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        return isControlPlane() ? OwnEncryption.losses(id(), seen, fleet.cluster()) : List.of();
     }
 
     @Override
@@ -55,7 +74,8 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
 
     private Decision decide(Seen seen, Fleet fleet, boolean known) {
         var units = HostUnit.of(programs, seen.host(), fleet);
-        var changes = HostUnit.ops(units, seen, known);
+        var files = isControlPlane() ? FilesInTurn.changed(seen.host(), fleet) : Map.<String, ConfigFile>of();
+        var changes = Lists.concat(DefinedFiles.placed(seen, fleet, files), HostUnit.ops(units, seen, known));
         var healthy = units.stream()
                 .map(unit -> unit.health().await())
                 .filter(wait -> !changes.contains(wait))
@@ -72,6 +92,10 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
         if (restarted.contains(UnitProgram.APISERVER)) {
             if (!ControlPlane.allAnswer(fleet) && Pending.upgrade(fleet)) {
                 return ControlPlane.needsAll(fleet, "an upgrade");
+            }
+            var refusal = OwnEncryption.refusal(seen, fleet);
+            if (refusal.isPresent()) {
+                return refusal.get();
             }
             var masters = fleet.answering(fleet.cluster().masters());
             Predicate<Host> well =

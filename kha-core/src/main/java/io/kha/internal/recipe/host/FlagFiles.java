@@ -10,10 +10,11 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.HostFileReaders;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -124,14 +125,6 @@ public final class FlagFiles {
         var own = MOUNTED.stream()
                 .filter(folder -> component != Component.SCHEDULER)
                 .map(folder -> new Volume(folder, folder, true));
-        return Stream.concat(cluster.kubeadm().extraVolumes(component).stream(), own)
-                .filter(volume -> (path + "/").startsWith(bare(volume.mountPath()) + "/"))
-                .max(Comparator.comparingInt(volume -> bare(volume.mountPath()).length()))
-                .map(volume -> bare(volume.hostPath())
-                        + path.substring(bare(volume.mountPath()).length()));
-    }
-
-    private static String bare(String folder) {
-        return folder.replaceFirst("/+$", "");
+        return HostFileReaders.onHost(path, Lists.concat(cluster.kubeadm().extraVolumes(component), own.toList()));
     }
 }

@@ -4,13 +4,19 @@ import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
+import io.kha.Loss;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.pki.OwnEncryption;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.FilesInTurn;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.Destructive;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -25,13 +31,18 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Writes the files that the definition gives to hosts. It replaces no file of others, which dropping the file could not bring back. */
-public final class HostFilesPlaced extends NamedStep {
-    public HostFilesPlaced() {
+/** Writes the files that the definition gives to hosts. It takes over a file of others only with the content that it has. */
+public final class HostFilesPlaced extends NamedStep implements Destructive {
+    private final boolean inTurn;
+
+    /** @param inTurn false in a restore, whose apiservers may need the definition's files to read the restored data */
+    public HostFilesPlaced(boolean inTurn) {
         super(StepId.HOST_FILES, "the host has the definition's files");
+        this.inTurn = inTurn;
     }
 
     public static List<Host> hosts(Cluster cluster) {
@@ -41,7 +52,24 @@ public final class HostFilesPlaced extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
-                Roles.reads(), DefinedFiles.reads(scope.cluster().system().files()));
+                Roles.reads(),
+                DefinedFiles.reads(scope.cluster().system().files()),
+                FilesInTurn.reads(scope),
+                OwnEncryption.reads(scope));
+    }
+
+    /** The files that are left to the restart of the control plane. One that does not run gets them now, because they may mend it. */
+    private Set<String> later(Host host, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var files = FilesInTurn.changed(host, fleet).keySet();
+        var restarts =
+                inTurn && (cluster.binaries().isPresent() || Release.of(cluster).isMaintained());
+        return restarts && !files.isEmpty() && Apiservers.runs(host, fleet) ? files : Set.of();
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        return later(seen.host(), fleet).isEmpty() ? OwnEncryption.losses(id(), seen, fleet.cluster()) : List.of();
     }
 
     @Override
@@ -69,13 +97,16 @@ public final class HostFilesPlaced extends NamedStep {
             return Decision.refused(
                     seen.host().name(),
                     "kha would replace what it has not written: " + String.join(", ", foreign),
-                    "move that away on the host, or choose another path in system.files, such as that of a drop-in");
+                    "choose another path in system.files, such as that of a drop-in; or apply the host's own content first, which kha then keeps"
+                            + " and gives back; or, if nothing needs it, move that away on the host");
         }
+        var later = later(seen.host(), fleet);
+        var own = own(seen, fleet.cluster());
+        own.keySet().removeAll(later);
+        changed.removeAll(later);
         return Decision.of(
                 "a file is missing or differs",
-                Lists.concat(
-                        restarts(changed, seen, fleet.cluster()),
-                        DefinedFiles.placed(seen, fleet, own(seen, fleet.cluster()))));
+                Lists.concat(restarts(changed, seen, fleet.cluster()), DefinedFiles.placed(seen, fleet, own)));
     }
 
     /** A containerd that runs gets its drop-ins from the steps that restart it, which take back what it refuses. */

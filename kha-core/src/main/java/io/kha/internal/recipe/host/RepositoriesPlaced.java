@@ -32,7 +32,7 @@ public final class RepositoriesPlaced extends NamedStep {
         return name.endsWith(".repo");
     }
 
-    private static String path(String name) {
+    static String path(String name) {
         return (isRpm(name) ? Op.Install.RPM : "/etc/apt/sources.list.d") + "/" + name;
     }
 

@@ -26,6 +26,7 @@ import io.kha.internal.recipe.runtime.DockerLogins;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.runtime.StoppedDocker;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.OriginalFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.system.SystemUndone;
 import io.kha.internal.render.HostsFile;
@@ -60,6 +61,7 @@ public record HostReset(StepId stepId, String title)
                 List.of(
                         Read.text(Notes.CLUSTER),
                         DefinedFiles.NOTE,
+                        OriginalFiles.LIST,
                         Read.file(Notes.RESET_BEGUN),
                         ResetScope.read(scope.cluster()),
                         new Read.Unit(Firewall.FIREWALLD)),
@@ -77,7 +79,7 @@ public record HostReset(StepId stepId, String title)
 
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return ResetLosses.wiped(id(), seen, fleet.cluster());
+        return ResetLosses.wiped(id(), seen, fleet);
     }
 
     @Override
@@ -112,7 +114,7 @@ public record HostReset(StepId stepId, String title)
             ops.addAll(new DockerLogins(cluster).removed(seen));
         }
         ops.addAll(SystemUndone.ops(seen.host(), fleet));
-        ops.addAll(DefinedFiles.removed(seen, Map.of())); // the script deletes their note
+        ops.addAll(DefinedFiles.removed(seen, fleet, Map.of())); // the script deletes their note
         ops.add(HostScript.of(
                         "reset",
                         cluster.etcd().dataDir(),
@@ -121,6 +123,7 @@ public record HostReset(StepId stepId, String title)
                 .with(scope.lacksData() ? List.of("without-data") : List.of())
                 .using(ResetScope.FUNCTIONS)
                 .attached(Duration.ofMinutes(10), Map.of()));
+        ops.addAll(OriginalFiles.afterReset(seen, fleet));
         ops.addAll(RuntimeAccess.none(cluster).ops(seen));
         ops.addAll(DockerBridge.undo(seen, cluster));
         for (var path : Lists.concat(List.of(Names.ETC_HOSTS), HostNames.templates(seen))) {
@@ -137,7 +140,7 @@ public record HostReset(StepId stepId, String title)
             ops.add(new Op.Remove(ClusterIdentity.FILE.path()));
         }
         ops.add(new Op.Remove(Notes.RESET_BEGUN));
-        ops.add(new Op.Remove(Notes.CLUSTER));
+        ops.add(OriginalFiles.withClaim(seen, fleet));
         return Decision.change("the host belongs to " + cluster.name(), ops);
     }
 

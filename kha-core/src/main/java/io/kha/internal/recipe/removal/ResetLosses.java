@@ -5,10 +5,13 @@ import io.kha.Loss;
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** What is lost on a host's own disk by a reset. */
@@ -28,7 +31,8 @@ public final class ResetLosses {
                 .toList();
     }
 
-    static List<Loss> wiped(String step, Seen seen, Cluster cluster) {
+    static List<Loss> wiped(String step, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         var including = new ArrayList<String>();
         if (seen.get(EtcdFolder.read(cluster)).exists()
                 && MEMBER.stream().anyMatch(file -> seen.get(file).exists())) {
@@ -40,6 +44,10 @@ public final class ResetLosses {
         TimerFiles.folders(seen).stream()
                 .filter(folder -> !folder.startsWith(Notes.SNAPSHOTS + "/"))
                 .forEach(folder -> including.add("the snapshots in " + folder));
+        var files = DefinedFiles.deleted(seen, fleet, Map.of());
+        if (!files.isEmpty()) {
+            including.add("the definition's " + String.join(", ", files));
+        }
         var host = seen.host().name();
         return List.of(Loss.of(
                 Loss.HOST,

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
 import io.kha.internal.recipe.host.HostClaim;
+import io.kha.internal.recipe.host.HostFilesPlaced;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.HostIdentity;
 import io.kha.internal.recipe.node.NodesMarked;
@@ -77,6 +78,7 @@ public final class RestoreRecipe {
                         on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin)),
                         with(placement, new EtcdDataChecked(restore.swaps())));
             case ADDONS_INSTALLED -> List.of(with(placement, AddonRecipe.inRestore(placement.step())));
+            case HOST_FILES -> List.of(with(placement, new HostFilesPlaced(false)));
             case TIMER_SET -> List.of(with(placement, new TimerSet(false)));
             case TIMER_TRIED -> List.of(with(placement, new TimerTried(false)));
             case HOST_CLAIM ->

@@ -14,6 +14,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -143,13 +144,19 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
     static boolean mayBeTakenBack(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         return isDefined(seen, cluster)
-                || !DropIns.dropped(seen, cluster).isEmpty()
+                || !DropIns.dropped(seen, fleet).isEmpty()
                 || ContainerdRestarted.hasCopy(seen)
-                || new TomlText(Settled.unlessPending(() -> seen.text(PATH))
-                                .orElseGet(() -> PlannedFleet.unchanged(fleet)
-                                        .seen(seen.host())
-                                        .text(PATH)))
-                        .set().stream().anyMatch(key -> OF_DEFINITION.contains(key.get(key.size() - 1)));
+                || hasKeysOfDefinition(
+                        Settled.unlessPending(() -> seen.text(PATH)).orElseGet(() -> PlannedFleet.unchanged(fleet)
+                                .seen(seen.host())
+                                .text(PATH)),
+                        fleet);
+    }
+
+    /** Several decisions on each host ask this, and most hosts have the same text. */
+    private static boolean hasKeysOfDefinition(String text, Fleet fleet) {
+        return FleetCache.forRun(fleet, List.of(OF_DEFINITION, text), () -> new TomlText(text)
+                .set().stream().anyMatch(key -> OF_DEFINITION.contains(key.get(key.size() - 1))));
     }
 
     /** Writes what differs. Before that, a containerd that runs gets the note of its restart, and a copy of what may be taken back. */
@@ -158,7 +165,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
         boolean runs = seen.unit(ContainerdNeed.SERVICE).isActive();
         boolean keeps = runs && mayBeTakenBack(seen, fleet);
         var ops = new ArrayList<>(DefinedFiles.placed(seen, fleet, DropIns.files(cluster)));
-        DropIns.dropped(seen, cluster).forEach(path -> ops.add(new Op.Remove(path)));
+        ops.addAll(DropIns.dropped(seen, fleet));
         if (!getsFirst(seen, cluster)) {
             edited(seen, fleet)
                     .filter(wanted -> !wanted.saysTheSameAs(new TomlText(seen.text(PATH))))

@@ -3,13 +3,17 @@ package io.kha.internal.recipe.runtime;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.OriginalFiles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.Op;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +56,15 @@ final class DropIns {
         return main.text().lines().anyMatch(line -> line.matches("[^#]*conf\\.d/\\*\\.toml.*"));
     }
 
-    /** Those of earlier definitions that the host still has. */
-    static List<String> dropped(Seen seen, Cluster cluster) {
+    /** Removes those of earlier definitions that the host still has, and gives back those that it had before. */
+    static List<Op> dropped(Seen seen, Fleet fleet) {
         return DefinedFiles.noted(seen).stream()
                 .filter(path -> ContainerdConfig.isDropIn(path)
-                        && !cluster.system().files().containsKey(path)
-                        && seen.file(path).exists())
+                        && !fleet.cluster().system().files().containsKey(path))
+                .flatMap(path -> (OriginalFiles.listed(seen, fleet).contains(path)
+                                ? OriginalFiles.restored(path, seen, fleet)
+                                : NeededOps.removed(seen, path))
+                        .stream())
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.settings;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.Loss;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.KubeletServing;
@@ -14,16 +15,20 @@ import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.pki.OwnEncryption;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.FilesInTurn;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.Destructive;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -44,7 +49,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Has kubeadm write the manifests of changed programs and the apiserver's certificate, one master at a time. */
-public final class ControlPlaneSet extends SettingsStep implements Disruptive {
+public final class ControlPlaneSet extends SettingsStep implements Disruptive, Destructive {
     public ControlPlaneSet() {
         super(
                 StepId.SETTINGS_CONTROL_PLANE,
@@ -62,6 +67,11 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
                         && exec.run() != null
                         && exec.argv().contains("kube-apiserver"));
         return restarted ? Set.of(Outage.APISERVER_RESTART) : Set.of();
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        return OwnEncryption.losses(id(), seen, fleet.cluster());
     }
 
     private static boolean beginsToCheck(Seen seen, Fleet fleet) {
@@ -86,7 +96,12 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(super.reads(scope), Pending.MANIFESTS, List.of(DefinedFiles.NOTE, ServingCertificate.FILE));
+        return Lists.concat(
+                super.reads(scope),
+                Pending.MANIFESTS,
+                List.of(DefinedFiles.NOTE, ServingCertificate.FILE),
+                FilesInTurn.reads(scope),
+                OwnEncryption.reads(scope));
     }
 
     /** The manifest tells of patches, and of files also where no note does. Earlier steps of a plan keep both, so it is read as it is now. */
@@ -103,6 +118,10 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
         var manifest = now.text(Apiservers.manifest("kube-" + group).path());
         if (Patches.differ(manifest, fleet.cluster(), "kube-" + group)) {
             return Optional.of("patches");
+        }
+        if (HostFileReaders.paths(fleet.cluster(), seen.host(), program).stream()
+                .anyMatch(FilesInTurn.changed(seen.host(), fleet)::containsKey)) {
+            return Optional.of("a file that it reads has changed");
         }
         var others = ControlPlaneFiles.folder(fleet.cluster(), program)
                 .map(folder -> !manifest.isEmpty() && !manifest.contains(folder))
@@ -128,7 +147,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
         var kept = KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.APISERVER)
                 .containsKey(EncryptionConfig.FLAG);
         return kept
-                ? Optional.empty()
+                ? OwnEncryption.refusal(seen, fleet)
                 : EncryptionFile.inUse(seen, fleet.cluster())
                         .filter(path -> !path.equals(EncryptionConfig.PATH))
                         .map(path -> EncryptionFile.foreign(seen, path));
@@ -178,13 +197,17 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive {
         Predicate<String> running = programs(due).contains(SettingGroup.APISERVER)
                 ? flag -> true
                 : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
-        var script = AddonScripts.of(script("set-control-plane", seen, fleet.cluster(), running));
+        // Saved plans have the digest of the script without files.
+        var name = FilesInTurn.of(seen.host(), fleet.cluster()).isEmpty()
+                ? "set-control-plane"
+                : "set-control-plane-files";
+        var script = AddonScripts.of(script(name, seen, fleet.cluster(), running));
         Function<List<String>, Op.Exec> call = some -> script.with(some)
                 .awaiting(Awaiting.staticPods(some))
                 .detached(Duration.ofMinutes(30), ApiLists.REPLACED);
         // A run that stopped between the removals of two markers leaves fewer programs than its plan shows.
-        ops.add(call.apply(programs)
-                .partOf(call.apply(List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler"))));
-        return ops;
+        var restart = call.apply(programs)
+                .partOf(call.apply(List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")));
+        return Lists.concat(ops, FilesInTurn.around(restart, seen, fleet));
     }
 }

@@ -12,9 +12,11 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -45,7 +47,8 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.with(super.reads(scope), ServingCertificate.FILE);
+        // The script changes the kubelet's files, and only what a step announces is read again after it.
+        return Lists.concat(super.reads(scope), List.of(ServingCertificate.FILE), FilesInUse.OF_KUBELET.values());
     }
 
     /** A serving certificate that the definition has dropped goes once the kubelet is set to do without. */
@@ -70,7 +73,15 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
 
     @Override
     Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
-        return due.contains(SettingGroup.KUBELET) ? VersionSkew.otherHostName(seen, fleet.cluster()) : Optional.empty();
+        var now = PlannedFleet.unchanged(fleet);
+        return SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, now.seen(seen.host()), now)
+                .flatMap(flags -> KubeletState.moved(seen.host(), fleet.cluster(), name -> flags.stream()
+                        .filter(flag -> flag.startsWith("--" + name + "="))
+                        .map(flag -> flag.split("=", 2)[1])
+                        .findFirst()))
+                .or(() -> due.contains(SettingGroup.KUBELET)
+                        ? VersionSkew.otherHostName(seen, fleet.cluster())
+                        : Optional.empty());
     }
 
     @Override

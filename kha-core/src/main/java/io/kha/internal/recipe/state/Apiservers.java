@@ -6,6 +6,8 @@ import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -28,6 +30,32 @@ public final class Apiservers {
         return fleet.answering(fleet.cluster().masters()).stream()
                 .filter(m -> Roles.isMaster(fleet.seen(m)))
                 .toList();
+    }
+
+    /** The reads for {@link #runs}. */
+    public static List<Read<?>> states(Host master, Cluster cluster) {
+        return cluster.binaries().isPresent()
+                ? UnitProgram.CONTROL_PLANE.stream()
+                        .<Read<?>>map(program -> new Read.Unit(program.unit()))
+                        .toList()
+                : List.of(readiness(master, cluster));
+    }
+
+    private static Read.Command readiness(Host master, Cluster cluster) {
+        return Read.passing(get(
+                        Kubeconfig.ADMIN,
+                        Names.apiserver(master, cluster),
+                        Release.of(cluster).previous().readiness())
+                .toArray(String[]::new));
+    }
+
+    /** Whether a master's control plane runs before the plan. */
+    public static boolean runs(Host master, Fleet fleet) {
+        var now = PlannedFleet.unchanged(fleet).seen(master);
+        return fleet.cluster().binaries().isPresent()
+                ? UnitProgram.CONTROL_PLANE.stream()
+                        .allMatch(program -> now.unit(program.unit()).isActive())
+                : now.get(readiness(master, fleet.cluster())).ok();
     }
 
     public static Op awaitReady(Host master, Cluster cluster) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -47,7 +48,7 @@ public final class DefinedFiles {
     }
 
     public static List<Read<?>> reads(Map<String, ConfigFile> files) {
-        var reads = new ArrayList<Read<?>>(files.isEmpty() ? List.of() : List.of(NOTE));
+        var reads = new ArrayList<Read<?>>(files.isEmpty() ? List.of() : List.of(NOTE, OriginalFiles.LIST));
         files.forEach((path, file) -> reads.add(read(path, file)));
         if (files.values().stream().anyMatch(DefinedFiles::isSecret)) {
             reads.add(PasswordFiles.MACHINE);
@@ -127,11 +128,19 @@ public final class DefinedFiles {
     public static List<Op> placed(Seen seen, Fleet fleet, Map<String, ConfigFile> files) {
         var due = new TreeMap<>(files);
         due.entrySet().removeIf(file -> has(seen, file.getKey(), file.getValue()));
-        var ops = new ArrayList<Op>();
+        var noted = entries(files).isEmpty() ? Set.<String>of() : noted(seen);
+        var found = files.entrySet().stream()
+                .filter(file -> !ControlPlaneFiles.isOne(file.getKey()) && !noted.contains(file.getKey()))
+                .map(file -> read(file.getKey(), file.getValue()))
+                .filter(file -> seen.get(file).isFile())
+                .toList();
+        // Only a file with the definition's content is taken over.
+        var ops = new ArrayList<>(OriginalFiles.kept(seen, fleet, found, path -> Objects.requireNonNull(files.get(path))
+                .content()));
         var entries = entries(files);
         if (!entries.isEmpty()) {
-            boolean unnoted = !noted(seen).containsAll(entries);
-            entries.addAll(noted(seen));
+            boolean unnoted = !noted.containsAll(entries);
+            entries.addAll(noted);
             var secrets = secrets(seen);
             (unnoted ? files : due).forEach((path, file) -> {
                 if (isSecret(file)) {
@@ -148,8 +157,16 @@ public final class DefinedFiles {
         return ops;
     }
 
-    /** Removes all that is noted, except these files. */
-    public static List<Op> removed(Seen seen, Map<String, ConfigFile> kept) {
+    /** The files of hosts that {@link #removed} deletes. */
+    public static List<String> deleted(Seen seen, Fleet fleet, Map<String, ConfigFile> kept) {
+        return noted(seen).stream()
+                .filter(path -> !path.matches(FOLDER) && !kept.containsKey(path))
+                .filter(path -> !OriginalFiles.listed(seen, fleet).contains(path))
+                .toList();
+    }
+
+    /** Removes all that is noted, except these files. Those that the host had before are only taken out of the note. */
+    public static List<Op> removed(Seen seen, Fleet fleet, Map<String, ConfigFile> kept) {
         var dropped = noted(seen);
         var staying = entries(kept);
         staying.retainAll(dropped);
@@ -157,10 +174,11 @@ public final class DefinedFiles {
         var secrets = secrets(seen);
         boolean fewer = secrets.keySet().removeIf(path -> !isSecret(kept.get(path)));
         var ops = dropped.stream()
+                .filter(path -> !OriginalFiles.listed(seen, fleet).contains(path))
                 .map(path -> path.matches(FOLDER)
                         ? NeededOps.command(List.of("rm", "-rf", path), Duration.ofMinutes(1), Map.of())
                         : new Op.Remove(path))
                 .toList();
-        return ops.isEmpty() && !fewer ? List.of() : Lists.with(ops, note(staying, secrets));
+        return dropped.isEmpty() && !fewer ? List.of() : Lists.with(ops, note(staying, secrets));
     }
 }

@@ -6,6 +6,7 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.ScriptText;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Shown;
@@ -105,6 +106,14 @@ public record ResetScope(Host host, List<String> lines) {
                                                 "etcd's data is not in " + folder
                                                         + ", so the reset does not delete it; it may be on a disk that is not mounted",
                                                 "if there is such a disk, mount it and plan again, or erase it yourself: it has the cluster's Secrets")));
+                KubeletState.otherRoot(fleet.cluster())
+                        .filter(folder -> Where.isNode(fleet.cluster(), host)
+                                || fleet.cluster().leaving().contains(host))
+                        .ifPresent(folder -> warnings.add(Problem.warning(
+                                host.name(),
+                                "the reset does not empty the kubelet's root-dir " + folder
+                                        + ", where pods' volumes and Secrets stay mounted",
+                                "restart the host after the reset, and then delete that folder")));
                 scope.paths("link")
                         .ifPresent(links -> warnings.add(Problem.warning(
                                 host.name(),

@@ -95,7 +95,8 @@ final class HostScripts implements Program {
                     HostParts.of(host).units.restart("kubelet.service", false);
                 }
             }
-            case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input, arguments);
+            case "set-control-plane", "set-control-plane-files" ->
+                new ChangeScripts(host).setControlPlane(input, arguments);
             case "restore-addons" -> new ChangeScripts(host).restoreAddons();
             case "set-dns" -> new KubeadmAddons(host).setImage("coredns");
             case "set-kubelet" -> new ChangeScripts(host).setKubelet(input, arguments);

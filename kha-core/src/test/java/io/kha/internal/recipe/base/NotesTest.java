@@ -31,10 +31,11 @@ class NotesTest {
         }
         assertEquals(
                 Set.of(
-                        // Later operations of the reset remove these three.
+                        // Later operations of the reset remove these four.
                         Notes.CLUSTER,
                         Notes.IDENTITY,
                         Notes.RESET_BEGUN,
+                        Notes.ORIGINALS,
                         // The runtime keeps its programs and configuration, and need not restart in a reset.
                         Notes.CONTAINERD,
                         Notes.CONTAINERD_UNREAD,

@@ -1,0 +1,8 @@
+# The file is taken back with the manifest.
+use: ordinary
+helpers: |
+  pod_works() { [[ $1 != kube-apiserver || $(<"$2") != *--v=4* ]]; }
+calls: [..., kubeadm init phase control-plane apiserver *, ..., systemctl restart kubelet]
+exit: 1
+output: ['kube-apiserver does not work after its restart', The host has its earlier settings again.]
+after: {/run/kha-settings.yaml: {}, /etc/own/keys.yaml: old}
