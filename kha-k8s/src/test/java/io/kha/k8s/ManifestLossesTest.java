@@ -2,14 +2,17 @@ package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Addon;
 import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Kha;
 import io.kha.Manifests;
+import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.k8s.internal.json.Doc;
@@ -17,6 +20,7 @@ import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -168,16 +172,34 @@ class ManifestLossesTest {
 
     @Test
     void whatComesFromADroppedChartOfKhasIsItsOwn(@TempDir Path folder) throws IOException {
-        var chart = Files.createDirectories(folder.resolve("shop/templates")).getParent();
-        Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}");
-        Files.writeString(
-                chart.resolve("templates/map.yaml"),
-                MAP.formatted("a: x").replace("name: app", "name: app, annotations: {helm.sh/resource-policy: keep}"));
-        var helm = Files.writeString(folder.resolve("helm"), "#!/bin/sh\n");
-        Converged.to(
-                kha, PLAIN.with(c -> c.addons(Addons.of(Chart.of("shop", chart)).helm(helm))));
+        var kept =
+                MAP.formatted("a: x").replace("name: app", "name: app, annotations: {helm.sh/resource-policy: keep}");
+        Converged.to(kha, withChart(folder, kept, List.of()));
         apply(MAP.formatted("a: z"));
         assertEquals(List.of("add-on app", "object default/ConfigMap/app"), lost(Converged.to(kha, PLAIN)));
+    }
+
+    @Test
+    void anApplyStopsAtASecretThatItsPlanCouldNotSee(@TempDir Path folder) throws IOException {
+        var cluster = withChart(
+                folder,
+                "{apiVersion: v1, kind: Secret, metadata: {name: app}, data: {password: cmVhbA==}}",
+                List.of(Manifests.of("app", SECRET.formatted("password: changeme"))));
+        var blind = kha.plan(cluster);
+        assertEquals(List.of(), lost(blind));
+        says(assertInstanceOf(Outcome.Failed.class, kha.apply(blind)), "overwrites 1 key that somebody else has set");
+        assertEquals(Map.of("password", "cmVhbA=="), data(CORE + "secrets/app"));
+        assertEquals(List.of("object-data default/Secret/app"), lost(Converged.to(kha, cluster)));
+    }
+
+    private static Cluster withChart(Path folder, String template, List<Addon> later) throws IOException {
+        Files.createDirectories(folder.resolve("shop/templates"));
+        Files.writeString(folder.resolve("shop/Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}");
+        Files.writeString(folder.resolve("shop/templates/object.yaml"), template);
+        var helm = Files.writeString(folder.resolve("helm"), "#!/bin/sh\n");
+        var all = new ArrayList<>(later);
+        all.add(0, Chart.of("shop", folder.resolve("shop")));
+        return PLAIN.with(c -> c.addons(Addons.none().install(all).helm(helm)));
     }
 
     @Test

@@ -165,7 +165,7 @@ public record ApiVerbs(ApiObjects objects, String version) {
                 next = FieldManagers.applied(next, patch, path.query().getOrDefault("fieldManager", ""), objects.now());
             default -> throw new IllegalStateException("the simulated API knows no " + contentType);
         }
-        return answer(old == null ? 201 : 200, objects.put(path, next));
+        return answer(old == null ? 201 : 200, path.query().containsKey("dryRun") ? next : objects.put(path, next));
     }
 
     private ApiAnswer jsonPatch(ApiPath path, String body) {

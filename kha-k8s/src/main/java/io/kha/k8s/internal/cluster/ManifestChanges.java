@@ -121,6 +121,10 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
         if (!there.has() || desired.is(there)) {
             return ops;
         }
+        // A plan that could not see the object names no loss. It lacks this request too, so its apply stops here.
+        if (!losses(desired, "").isEmpty() && ApiRelease.of(fleet.cluster()).hasServerSideApply()) {
+            ops.add(ObjectOps.tried("check that the API takes " + desired.name(), desired.path(), body(desired)));
+        }
         if (desired.passing() && (there.is("Complete") || there.is("Failed"))) { // a Job cannot be changed
             ops.add(ObjectOps.deleteWithDependents("delete the ended " + desired.name(), desired.path()));
         }
@@ -146,9 +150,13 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
 
     private Op apply(Desired desired, boolean exists) {
         var release = ApiRelease.of(fleet.cluster());
-        return desired.isSecret() && release.hasServerSideApply()
-                ? ObjectOps.apply("apply " + desired.name(), desired.path(), hidden(desired.body(), fleet))
+        return release.hasServerSideApply()
+                ? ObjectOps.apply("apply " + desired.name(), desired.path(), body(desired))
                 : desired.op(release, () -> exists);
+    }
+
+    private Content body(Desired desired) {
+        return desired.isSecret() ? hidden(desired.body(), fleet) : Content.of(desired.body());
     }
 
     /** The body of a Secret's apply. A plan has its size and digest, so a comment pads it, and salts it with what only a master knows. */
@@ -172,20 +180,20 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
                         each.passing() ? List.of(JobRuns.writeLater(each.path(), fleet.cluster())) : List.<Op>of()));
     }
 
-    /** None where there is no API yet. */
+    /** None if the API does not answer yet; then the apply stops before any. */
     List<Loss> losses(String step) {
-        var losses = new ArrayList<Loss>();
-        for (var each : Records.ifKnown(this::due).orElse(List.of())) {
-            var there = there(each);
-            var wanted = Doc.parse(each.body());
-            var keys = there.has() && each.isSecret() ? ChangedFields.lostKeys(wanted, there) : List.<String>of();
-            if (!keys.isEmpty()) {
-                var name = Kinds.namespace(each.path()) + "/Secret/" + there.name();
-                losses.add(Loss.of(
+        return Records.ifKnown(this::due).orElse(List.of()).stream()
+                .flatMap(each -> losses(each, step).stream())
+                .toList();
+    }
+
+    private List<Loss> losses(Desired desired, String step) {
+        var wanted = Doc.parse(desired.body());
+        var keys = desired.isSecret() ? ChangedFields.lostKeys(wanted, there(desired)) : List.<String>of();
+        var name = Kinds.namespace(desired.path()) + "/Secret/" + wanted.name();
+        return keys.isEmpty()
+                ? Dependents.scaledAway(wanted, there(desired), api, step)
+                : List.of(Loss.of(
                         Loss.OBJECT_DATA, Fleet.API.name(), name, step, "the manifest " + String.join(", and ", keys)));
-            }
-            losses.addAll(Dependents.scaledAway(wanted, there, api, step));
-        }
-        return losses;
     }
 }

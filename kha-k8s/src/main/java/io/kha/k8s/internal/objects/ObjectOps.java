@@ -47,6 +47,12 @@ public final class ObjectOps {
         return op(what, "PATCH", to, path, "application/apply-patch+yaml", body);
     }
 
+    /** An apply that the API checks, and does not store. */
+    public static Op.Api tried(String what, String path, Content body) {
+        var real = apply(what, path, body);
+        return op(what, real.method(), real.path() + "&dryRun=All", path, real.contentType(), body);
+    }
+
     /** Creates an object in a list. */
     public static Op.Api create(String what, String list, String path, Content body) {
         return op(what, "POST", list, path, "application/json", body);
