@@ -193,6 +193,11 @@ final class SampleOperations {
                             Chart.of("shop", "oci://example.org", "shop", "1.0.0"),
                             Manifests.of("web", UpgradeTest.APPLICATION))
                     .helm(folder.resolve("kubectl"))))));
+            var chart = Chart.of("shop", "oci://example.org", "shop", "1.0.0");
+            var helm = Addons.none().helm(folder.resolve("kubectl"));
+            apply(kha, kha.plan(packaged.with(c -> c.addons(helm.install(List.of(chart))))));
+            add(kha.plan(packaged.with(c -> c.addons(helm.install(List.of(chart.values("a: b")))))));
+            apply(kha, kha.plan(packaged));
             add(kha.resetCluster(packaged));
             restore(kha, fleet, packaged);
             var timed = packaged.with(c -> c.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));

@@ -146,6 +146,7 @@ class ChartsTest extends WithSnapshots {
 
         assertTrue(kha.plan(with(shop)).isUpToDate());
         says(named, kha.plan(with(shop.values("replicas: 3"))).diff());
+        says(named, kha.plan(with(shop.values("replicas: 3"))).destroys());
         var dropped = kha.plan(with());
         says(named, dropped.problems().toString());
         assertThrows(KhaException.class, () -> apply(dropped));

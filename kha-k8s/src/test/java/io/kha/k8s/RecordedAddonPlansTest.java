@@ -39,6 +39,10 @@ class RecordedAddonPlansTest extends WithRecordedPlans {
                 .namespace("shop");
         change("installed", c -> c.addons(helm().install(List.of(shop, Manifests.of("web", WEB))))
                 .dns(d -> d.replicas(3)));
+        record(
+                "upgraded",
+                planWith(c -> c.addons(helm().install(List.of(shop.values("a: b"), Manifests.of("web", WEB))))));
+        record("renamed", planWith(c -> c.addons(helm().install(List.of(shop.name("store"))))));
         record("dropped", planWith(c -> c.addons(Addons.none())));
         record("purged, and a wrong name", planWith(c -> c.addons(Addons.none().purge("shop", "wbe"))));
     }

@@ -6,6 +6,8 @@ import io.kha.Problem;
 import io.kha.internal.util.Corefile;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -26,6 +28,9 @@ public final class FoundAddons {
     /** The ConfigMaps in which kha-k8s lists the objects of manifests and the settings of the DNS. */
     public static final Read.Api RECORDS =
             new Read.Api("/api/v1/namespaces/kube-system/configmaps?labelSelector=io.kha%2Frecord");
+
+    /** The Secret in which kha-k8s has a copy of each object that manifests have taken over. */
+    private static final Read.Api COPIES = new Read.Api("/api/v1/namespaces/kube-system/secrets/kha-found");
 
     private static final Read.Api DNS = new Read.Api("/apis/apps/v1/namespaces/kube-system/deployments/coredns");
     private static final Read.Api COREFILE = new Read.Api("/api/v1/namespaces/kube-system/configmaps/coredns");
@@ -48,6 +53,14 @@ public final class FoundAddons {
                 .map(line -> line.split(" "))
                 .filter(words -> words.length == 3)
                 .map(words -> new Noted(words[0], words[1], words[2]));
+    }
+
+    /** The uids of the objects that were there before their manifests. */
+    public static List<String> takenOver(Seen api) {
+        return Documents.items(Documents.object(api, COPIES).path("data"))
+                .map(copy -> new String(Base64.getDecoder().decode(copy.asText()), StandardCharsets.UTF_8))
+                .map(copy -> Documents.first(copy).at("/metadata/uid").asText())
+                .toList();
     }
 
     /** The names of the charts and manifests. Asks for releases only if the cluster can have some. */

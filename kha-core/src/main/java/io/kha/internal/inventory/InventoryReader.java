@@ -70,9 +70,10 @@ public final class InventoryReader implements AutoCloseable {
             for (var chart : Charts.of(cluster)) {
                 if (chart.path().isPresent()) {
                     var path = chart.path().get();
-                    files.put(
-                            Charts.ARCHIVE + chart.name(),
-                            cache.content(Files.isDirectory(path) ? packed.of(path) : path));
+                    var archive = cache.content(Files.isDirectory(path) ? packed.of(path) : path);
+                    var name = Charts.ARCHIVE + chart.name();
+                    files.put(name, archive);
+                    PackedCharts.version(archive.path()).ifPresent(version -> files.put(name + " " + version, archive));
                 }
             }
             return new Inventory(files, machines, archives);

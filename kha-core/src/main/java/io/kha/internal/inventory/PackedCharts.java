@@ -3,16 +3,22 @@ package io.kha.internal.inventory;
 import io.kha.KhaException;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.model.Charts;
+import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Digests;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +59,26 @@ final class PackedCharts implements AutoCloseable {
         }
         var archive = temporary.folder().resolve(Digests.sha256(bytes.toByteArray()) + Charts.PACKED_FOLDER);
         return Files.exists(archive) ? archive : Files.write(archive, bytes.toByteArray());
+    }
+
+    /** The name and the version that the archive of a chart has. Empty if it is no such archive: Helm says best what is wrong with it. */
+    static Optional<String> version(Path archive) {
+        try (var file = Files.newInputStream(archive);
+                var tar = new TarArchiveInputStream(
+                        archive.toString().endsWith(Charts.PACKED_FOLDER) ? file : new GZIPInputStream(file))) {
+            ArchiveInputStream<?> entries = tar; // as commons-compress before 1.26 has it
+            for (var entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
+                if (entry.getName().matches("[^/]+/Chart\\.yaml")) {
+                    return YamlTrees.ifReadable(new String(tar.readNBytes(1 << 20), StandardCharsets.UTF_8)).stream()
+                            .map(chart -> chart.path("name").asText() + " "
+                                    + chart.path("version").asText())
+                            .findFirst();
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.Problem;
 import io.kha.internal.recipe.addons.ChartPorts;
+import io.kha.internal.recipe.addons.OlderCharts;
 import io.kha.internal.recipe.addons.Purge;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.foreign.OtherInstallers;
@@ -36,6 +37,7 @@ public final class Reviews {
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),
             new Review(Topic.UPGRADE, plan -> RemovedApis.warnings(plan.fleet())),
             new Review(Topic.ADDONS, plan -> AddonsSpared.warnings(plan.fleet())),
+            new Review(Topic.ADDONS, plan -> OlderCharts.warnings(plan.fleet())),
             new Review(Topic.ADDONS, plan -> ChartPorts.warnings(plan.fleet())),
             new Review(Topic.DISRUPTION, plan -> WorkersBehind.warnings(plan.fleet())),
             new Review(Topic.DISRUPTION, Outages::warnings),

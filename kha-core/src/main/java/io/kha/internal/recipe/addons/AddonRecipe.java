@@ -23,6 +23,7 @@ import io.kha.step.Step;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Puts the add-ons among the steps on the API, in this order:
  *
  * <ol>
- *   <li>the steps on the API before {@code nodes/ready}. Dropped manifests go here, while the operators of charts still run
+ *   <li>the steps on the API before {@code nodes/ready}. Objects move into charts here, and then dropped manifests go, while the operators of charts still run
  *   <li>dropped charts are uninstalled, so that other add-ons can have their objects
  *   <li>the charts of a cloud's controller and of the pods' network, without waiting for their pods
  *   <li>{@code nodes/ready} and the other steps on the API
@@ -46,21 +47,27 @@ public final class AddonRecipe {
     /** The provider's steps on the API with those of the add-ons. */
     public static List<Placement> around(@Nullable ClusterApi api) {
         var all = new ArrayList<>(api == null ? List.<Placement>of() : api.placements());
-        int nodes = (int) all.stream()
-                .takeWhile(
-                        placement -> !Trait.AWAITS_NODES.isOf(placement.step().id()))
-                .count();
-        var earlier = all.subList(0, nodes).stream()
-                .map(placement -> placement.step().id())
-                .toList();
         var masters = Where.when(cluster -> api != null && Charts.arePossible(cluster.kubernetes()), Cluster::masters);
+        int nodes = before(all, Trait.AWAITS_NODES::isOf);
+        int deleting = Math.min(nodes, before(all, StepId.ADDONS_OBJECTS_REMOVED.id()::equals));
+        var moving = Order.inTurn(
+                Lists.concat(JOINED, ids(all.subList(0, deleting))),
+                List.of(
+                        Placement.on(masters, new HelmPlaced()),
+                        Placement.on(masters, new ChartsRendered()),
+                        Placement.on(masters, new ObjectsMoved())));
+        if (deleting < nodes) {
+            all.set(deleting, all.get(deleting).after(StepId.CHARTS_RENDERED.id(), StepId.CHARTS_OBJECTS_MOVED.id()));
+        }
+        all.addAll(deleting, moving);
+        nodes += moving.size();
+        var earlier = ids(all.subList(0, nodes));
         // Each step names all before it, because an apply leaves out those that its plan does not show.
         all.addAll(
                 nodes,
                 Order.inTurn(
                         Lists.concat(JOINED, earlier),
                         List.of(
-                                Placement.on(masters, new HelmPlaced()),
                                 Placement.on(
                                         Where.when(
                                                 cluster ->
@@ -77,8 +84,16 @@ public final class AddonRecipe {
                                         cluster -> beforeNodes(cluster, api)))));
         all.add(StepSeries.of(StepId.ADDONS_INSTALLED, "the add-ons", cluster -> listed(cluster, api))
                 .after(JOINED.toArray(String[]::new))
-                .after(StepId.CHARTS_HELM.id(), StepId.CHARTS_REMOVED.id()));
+                .after(StepId.CHARTS_HELM.id(), StepId.CHARTS_OBJECTS_MOVED.id(), StepId.CHARTS_REMOVED.id()));
         return all;
+    }
+
+    private static int before(List<Placement> all, Predicate<String> first) {
+        return (int) ids(all).stream().takeWhile(first.negate()).count();
+    }
+
+    private static List<String> ids(List<Placement> placements) {
+        return placements.stream().map(placement -> placement.step().id()).toList();
     }
 
     /** The series of add-ons for a restore, which has to reach its end whatever ports their pods take. */
@@ -91,14 +106,14 @@ public final class AddonRecipe {
 
     private static List<Placement> beforeNodes(Cluster cluster, @Nullable ClusterApi api) {
         return Charts.beforeNodes(cluster).stream()
-                .flatMap(chart -> steps(chart, api).limit(1))
+                .flatMap(chart -> steps(chart, api).limit(2))
                 .toList();
     }
 
     private static List<Placement> listed(Cluster cluster, @Nullable ClusterApi api) {
         return Stream.concat(
                         Charts.beforeNodes(cluster).stream()
-                                .flatMap(chart -> steps(chart, api).skip(1)),
+                                .flatMap(chart -> steps(chart, api).skip(2)),
                         cluster.addons().all().stream().flatMap(addon -> steps(addon, api)))
                 .toList();
     }
@@ -106,6 +121,7 @@ public final class AddonRecipe {
     private static Stream<Placement> steps(Addon addon, @Nullable ClusterApi api) {
         if (api != null && addon instanceof Chart chart) {
             return Stream.of(
+                    Placement.on(Cluster::masters, new ChartRendered(chart)),
                     Placement.on(Cluster::masters, new ChartInstalled(chart)),
                     Placement.onApi(new ChartReady(chart, false)));
         }

@@ -1,14 +1,15 @@
 package io.kha.internal.recipe.addons;
 
 import io.kha.Chart;
-import io.kha.Secret;
+import io.kha.Loss;
 import io.kha.internal.adoption.FoundAddons;
-import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.PasswordFiles;
+import io.kha.internal.step.Destructive;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -16,21 +17,14 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** {@code chart/NAME}: a release has the definition's chart and values. One master runs Helm. */
-final class ChartInstalled extends NamedStep {
-    private static final String ARCHIVE = Helm.FOLDER + "/chart.tgz";
-    private static final String TAR = Helm.FOLDER + "/chart.tar";
-    private static final String VALUES = Helm.FOLDER + "/values.json";
-    private static final String SECRET_VALUES = Helm.FOLDER + "/secret-values.json";
-
+final class ChartInstalled extends NamedStep implements Destructive {
     private final Chart chart;
 
     ChartInstalled(Chart chart) {
@@ -40,7 +34,7 @@ final class ChartInstalled extends NamedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.file(Helm.PROGRAM), PasswordFiles.MACHINE);
+        return List.of(Read.file(Helm.PROGRAM), PasswordFiles.MACHINE, Rendering.file(chart));
     }
 
     @Override
@@ -49,6 +43,56 @@ final class ChartInstalled extends NamedStep {
             return Decision.satisfied();
         }
         ChartPorts.wasDue(chart, fleet); // to have it noted
+        var decision = unchecked(seen, fleet);
+        return decision instanceof Decision.Change ? refusal(fleet).orElse(decision) : decision;
+    }
+
+    /** An apply renders the chart only after it has held its plan against what is lost, so that is done once more here. */
+    private Optional<Decision> refusal(Fleet fleet) {
+        if (Rendering.of(chart, Rendering.Mode.SERVER, fleet).isEmpty()
+                && ChartState.upgraded(chart, fleet).isPresent()) {
+            return Optional.of(Decision.refused(
+                    "addons",
+                    "the chart " + chart.name() + " is not rendered, so kha cannot tell what its upgrade deletes",
+                    "plan again, with the step " + StepId.CHART_RENDERED.ofAddon(chart.name()) + " in the recipe"));
+        }
+        var losses = ChartLosses.of(chart, id(), PlannedFleet.unchanged(fleet));
+        var named = named(losses, fleet).stream().map(Loss::name).toList();
+        var unnamed = losses.stream()
+                .map(Loss::name)
+                .filter(name -> !named.contains(name))
+                .toList();
+        return unnamed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Decision.refused(
+                                "addons",
+                                "Helm has not run for the chart " + chart.name()
+                                        + ", because that would delete what the plan did not name: "
+                                        + String.join(", ", unnamed),
+                                "check that the chart and its values are whole; if they are, plan again: the new plan lists this among what it destroys"));
+    }
+
+    private record Named(String chart) {}
+
+    /** The losses as they were when this run first asked. An apply does that at its start, and ends unless its plan names them. */
+    private List<Loss> named(List<Loss> losses, Fleet fleet) {
+        return FleetCache.forRun(fleet, new Named(chart.name()), () -> losses);
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        try {
+            return named(ChartLosses.of(chart, id(), fleet), fleet);
+        } catch (UnknownRead unknown) {
+            if (unknown.why() == UnknownRead.Why.UNASKED) {
+                throw unknown;
+            }
+            return named(List.of(), fleet); // so the apply stops at any loss
+        }
+    }
+
+    private Decision unchecked(Seen seen, Fleet fleet) {
         var revisions = Revision.of(chart, fleet);
         var foreign = revisions.isEmpty() ? Revision.foreign(chart, fleet) : Optional.<Revision>empty();
         if (foreign.isPresent()) {
@@ -88,47 +132,50 @@ final class ChartInstalled extends NamedStep {
                 .findFirst()
                 .map(why -> "; kha cannot keep Helm from deleting what it cannot read, and " + why);
         var hooks = last.filter(one -> !one.is("deployed")).stream().flatMap(Revision::blockingHooks);
-        var data = deployed.stream().flatMap(Revision::objects).filter(ChartObject::holdsData);
+        var data = deployed.stream().flatMap(revision -> ChartLosses.spared(revision, PlannedFleet.unchanged(fleet)));
         var prepared = Lists.concat(Helm.objects("delete", hooks), Helm.objects("keep", data));
         return Decision.change(reason + unknown.orElse(""), Lists.concat(prepared, installed(seen, fleet)));
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var restored = unknown.why() == UnknownRead.Why.UNSETTLED; // otherwise there is no cluster yet
-        var prepared = restored ? List.<Op>of(Helm.anyObjects("delete"), Helm.anyObjects("keep")) : List.<Op>of();
-        return Decision.change("decided during the apply", Lists.concat(prepared, installed(seen, fleet)));
+        try {
+            return unchecked(seen, fleet); // all may be known but the rendering
+        } catch (UnknownRead release) {
+            if (release.why() == UnknownRead.Why.UNASKED) {
+                throw release;
+            }
+            var restored = release.why() == UnknownRead.Why.UNSETTLED; // otherwise there is no cluster yet
+            var prepared = restored ? List.<Op>of(Helm.anyObjects("delete"), Helm.anyObjects("keep")) : List.<Op>of();
+            return Decision.change("decided during the apply", Lists.concat(prepared, installed(seen, fleet)));
+        }
     }
 
     private List<Op> installed(Seen seen, Fleet fleet) {
-        var ops = new ArrayList<Op>(
-                List.of(Helm.ended(chart.timeout()), new Op.MakeDirectory(Helm.FOLDER, "0700", NeededOps.ROOT)));
+        var files = ChartFiles.of(chart, seen, fleet);
         var call = Helm.call("upgrade", chart.name(), chart.namespace(), chart.timeout())
-                .with(source(ops, fleet))
+                .with(files.source())
                 .with(List.of(
                         "--install", "--create-namespace", "--reset-values", "--labels=" + FoundAddons.OURS + "=true"))
-                .with(List.of("--description=" + ChartState.description(chart, fleet), "--values=" + VALUES));
-        ops.add(NeededOps.written(
-                VALUES, "0600", Content.of(ChartValues.text(ChartValues.plain(chart, fleet.cluster())))));
-        var secret = ChartValues.secret(chart, fleet.cluster());
-        if (!secret.isEmpty()) {
-            var text = "# " + PasswordFiles.salt(seen) + "\n" + ChartValues.json(secret) + "\n";
-            ops.add(NeededOps.written(SECRET_VALUES, "0600", Content.of(Secret.of(text))));
-            call = call.with(List.of("--values=" + SECRET_VALUES));
-        }
+                .with(List.of("--description=" + ChartState.description(chart, fleet)))
+                .with(files.values());
         boolean nodesNeedIt = Charts.beforeNodes(fleet.cluster()).contains(chart);
-        ops.add(call.detached(Helm.limit(chart.timeout()), nodesNeedIt ? ApiLists.DISTURBED : ApiLists.LEASES));
-        return ops;
+        var ops = Lists.with(
+                files.ops(),
+                call.detached(Helm.limit(chart.timeout()), nodesNeedIt ? ApiLists.DISTURBED : ApiLists.LEASES));
+        return isRendered(seen)
+                ? Lists.with(ops, new Op.Remove(Rendering.file(chart).path()))
+                : ops;
     }
 
-    /** Sends the chart if it is on this machine, and returns the arguments by which Helm finds it. */
-    private List<String> source(List<Op> ops, Fleet fleet) {
-        if (chart.path().isEmpty() && ChartState.archive(chart, fleet).isEmpty()) {
-            return Charts.remote(chart);
+    private boolean isRendered(Seen seen) {
+        try {
+            return seen.get(Rendering.file(chart)).exists();
+        } catch (UnknownRead unknown) {
+            if (unknown.why() != UnknownRead.Why.UNSETTLED) {
+                throw unknown;
+            }
+            return true;
         }
-        var archive = ChartState.archive(chart, fleet).orElseThrow();
-        boolean folder = archive.path().toString().endsWith(Charts.PACKED_FOLDER);
-        ops.add(NeededOps.written(folder ? TAR : ARCHIVE, "0600", archive));
-        return List.of(folder ? Helm.FOLDER + "/chart" : ARCHIVE);
     }
 }

@@ -51,10 +51,34 @@ final class ChartState {
                                 .orElse("unknown");
     }
 
-    /** Whether a revision was made of this chart: of the same files, or of any version of a chart with its name in a repository. */
-    static boolean isFrom(Revision revision, Chart chart, Fleet fleet) {
-        return revision.description().startsWith(MADE + origin(chart, fleet) + SECRET)
-                || (chart.path().isEmpty() && revision.chart().startsWith(chart.chart() + " "));
+    /** The chart's name and version, as {@link Revision#chart} has them; empty if its files do not tell. */
+    static String version(Chart chart, Fleet fleet) {
+        var prefix = Charts.ARCHIVE + chart.name() + " ";
+        return chart.path().isEmpty()
+                ? chart.chart() + " " + chart.version()
+                : fleet.inventory().programs().keySet().stream()
+                        .filter(name -> name.startsWith(prefix))
+                        .map(name -> name.substring(prefix.length()))
+                        .findFirst()
+                        .orElse("");
+    }
+
+    /** The charts for which Helm has to run. */
+    static List<Chart> due(Fleet fleet) {
+        return Charts.of(fleet.cluster()).stream()
+                .filter(chart -> difference(chart, fleet).isPresent())
+                .toList();
+    }
+
+    /** The revision whose objects Helm replaces; empty if it need not run, or installs the release. A failed installation begins anew. */
+    static Optional<Revision> upgraded(Chart chart, Fleet fleet) {
+        var revisions = Revision.of(chart, fleet);
+        if (revisions.isEmpty() && chart.takesOver()) {
+            return Revision.foreign(chart, fleet);
+        }
+        return deployed(revisions)
+                .or(() -> Revision.last(revisions).filter(last -> last.is("failed") && last.number() > 1))
+                .filter(revision -> difference(chart, fleet).isPresent());
     }
 
     /** Why Helm has to run for a release of kha's; empty if it is as defined. */
@@ -99,7 +123,10 @@ final class ChartState {
             reasons.add("kha has not made revision " + deployed.number() + " (" + deployed.chart() + ")");
         } else if (!noted[0].equals(MADE + origin(chart, fleet))) {
             reasons.add("the chart changes from " + deployed.chart() + " (" + noted[0].substring(MADE.length())
-                    + ") to " + origin(chart, fleet));
+                    + ") to "
+                    + (chart.path().isEmpty()
+                            ? origin(chart, fleet)
+                            : (Shown.plain(version(chart, fleet)) + " (" + origin(chart, fleet) + ")").strip()));
         }
         var secret = new HashSet<>(chart.secretValues().keySet());
         if (ours) {

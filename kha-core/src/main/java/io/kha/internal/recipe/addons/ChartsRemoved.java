@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.ApiLists;
@@ -20,8 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -70,9 +67,6 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
             if (!last.is("deployed") && !last.is("uninstalled")) {
                 ops.addAll(Helm.objects("delete", last.blockingHooks()));
             }
-            if (!purges) {
-                successor(last, fleet).ifPresent(next -> ops.addAll(Helm.given(next, inherited(last, next))));
-            }
             boolean keepsRecord = !fleet.cluster().addons().purged().isEmpty();
             if (!last.is("uninstalled") || !keepsRecord) {
                 ops.add(uninstall
@@ -92,24 +86,6 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                                 .map(last -> last.name() + " in the namespace " + last.namespace())
                                 .collect(Collectors.joining(", ")),
                 Lists.concat(ops, forgetting));
-    }
-
-    /** The same chart under another name or in another namespace, if it is still to be installed. */
-    private static Optional<Chart> successor(Revision last, Fleet fleet) {
-        return Charts.of(fleet.cluster()).stream()
-                .filter(chart -> Revision.of(chart, fleet).isEmpty() && ChartState.isFrom(last, chart, fleet))
-                .findFirst();
-    }
-
-    /** What stays of a release and its successor gives too. Helm installs nothing over an object of another release. */
-    private static Stream<ChartObject> inherited(Revision last, Chart next) {
-        return last.objects()
-                .filter(ChartObject::holdsData)
-                .filter(object -> !object.kind().equals(ChartObject.CLAIM)
-                        || object.namespace().equals(next.namespace()))
-                .filter(object -> object.kind().equals(ChartObject.DEFINITION)
-                        || next.name().equals(last.name())
-                        || !object.name().contains(last.name())); // the successor will have its own
     }
 
     @Override
@@ -138,13 +114,19 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
         var api = Fleet.API.name();
         for (var last : dropped(fleet)) {
             var purged = purged(last, fleet);
+            var going = ChartLosses.uninstalled(last, Move.all(fleet), fleet).values();
+            var owned = ChartLosses.claims(going, id(), fleet).stream()
+                    .filter(claim -> purged.stream().map(ChartObject::toString).noneMatch(claim.name()::equals))
+                    .toList();
+            var staying = "; its CRDs, namespaces and " + (owned.isEmpty() ? "" : "other ") + "volume claims stay";
             losses.add(Loss.of(
                     Loss.ADDON,
                     api,
                     last.name(),
                     StepId.CHARTS_REMOVED.id(),
                     "the release in the namespace " + last.namespace() + " is uninstalled"
-                            + (purged.isEmpty() ? "; its CRDs, namespaces and volume claims stay" : "")));
+                            + (purged.isEmpty() ? staying : "")));
+            losses.addAll(owned);
             purged.forEach(object -> losses.add(object.loss(api, StepId.CHARTS_REMOVED.id())));
         }
         return losses;
@@ -156,13 +138,16 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
             return List.of();
         }
         var own = new ChartObject("v1", ChartObject.NAMESPACE, last.namespace(), last.namespace());
-        return Stream.of(last.objects(), last.definitions(), claims(last, fleet), Stream.of(own))
+        var all = Stream.of(last.objects(), last.definitions(), claims(last, fleet), Stream.of(own))
                 .flatMap(objects -> objects)
                 .filter(ChartObject::holdsData)
                 .filter(object -> !object.kind().equals(ChartObject.NAMESPACE) || !isNeeded(object.name(), fleet))
                 .distinct()
                 .sorted(Comparator.comparing(object -> object.equals(own)))
                 .toList();
+        var wanted = Purge.objects(fleet).stream()
+                .filter(object -> !object.kind().equals(ChartObject.DEFINITION)); // Purge refuses these
+        return ChartObject.without(all, wanted.toList(), PlannedFleet.unchanged(fleet));
     }
 
     /** The claims that the release's StatefulSets have made. */
@@ -193,8 +178,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                 || Revision.in(fleet, Revision.ALL).stream()
                         .anyMatch(other -> other.namespace().equals(namespace)
                                 && !cluster.addons().purged().contains(other.name()))
-                || Purge.manifests(fleet).stream()
-                        .map(Map.Entry::getValue)
+                || Purge.objects(fleet).stream()
                         .anyMatch(object -> namespace.equals(
                                 object.kind().equals(ChartObject.NAMESPACE) ? object.name() : object.namespace()));
     }

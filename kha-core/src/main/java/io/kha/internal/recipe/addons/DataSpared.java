@@ -3,6 +3,7 @@ package io.kha.internal.recipe.addons;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -10,10 +11,15 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** {@code charts/spared}: Helm's records of dropped releases tell it to leave their CRDs, namespaces and claims, and no CRD in use is purged. */
+/** {@code charts/spared}: Helm's records of dropped releases tell it to leave their data and what is not theirs alone, and no CRD in use is purged. */
 final class DataSpared extends NamedStep implements MaintenanceStep {
     DataSpared() {
         super(StepId.CHARTS_SPARED, "dropped charts leave their data");
@@ -30,19 +36,23 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
         if (ChartsRemoved.asNow(fleet, Purge::decision) instanceof Decision.Refused refused) {
             return refused;
         }
-        return hasHelm(fleet) ? sparing(fleet) : Decision.satisfied();
+        return hasHelm(fleet) ? sparing(fleet, false) : Decision.satisfied();
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return hasHelm(fleet) ? ChartsRemoved.asNow(fleet, DataSpared::sparing) : Decision.satisfied();
+        return hasHelm(fleet)
+                ? ChartsRemoved.asNow(
+                        fleet, now -> sparing(now, Move.rendering(now).isPresent()))
+                : Decision.satisfied();
     }
 
     private static boolean hasHelm(Fleet fleet) {
         return fleet.answering(fleet.cluster().masters()).stream().anyMatch(master -> Helm.runsOn(master, fleet));
     }
 
-    private static Decision sparing(Fleet fleet) {
+    /** @param open whether it is not known yet which objects move into charts */
+    private static Decision sparing(Fleet fleet, boolean open) {
         var relied = fleet.cluster().addons().purged().isEmpty()
                 ? ChartsRemoved.dropped(fleet)
                 : Revision.in(fleet, Revision.ALL);
@@ -58,7 +68,24 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
         return Decision.of(
                 "Helm would delete them",
                 ChartsRemoved.dropped(fleet).stream()
-                        .flatMap(last -> last.sparing(fleet).stream())
+                        .flatMap(last -> open
+                                ? Stream.of(
+                                        last.sparing(new Content.Later("known when the charts are rendered"), fleet))
+                                : sparing(last, fleet).stream())
                         .toList());
+    }
+
+    private static Optional<Op> sparing(Revision last, Fleet fleet) {
+        var now = PlannedFleet.unchanged(fleet);
+        var going = ChartLosses.uninstalled(last, Move.all(fleet), now).keySet();
+        var spared = ChartLosses.spared(last, now).collect(Collectors.toSet());
+        var live = ChartObject.live(
+                        last.objects()
+                                .filter(object -> !spared.contains(object))
+                                .toList(),
+                        now)
+                .keySet();
+        return last.sparing(
+                object -> spared.contains(object) || (live.contains(object) && !going.contains(object)), fleet);
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.addons;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
@@ -55,7 +56,21 @@ final class Helm {
         var names = objects.map(ChartObject::argument).distinct().toList();
         return names.isEmpty()
                 ? List.of()
-                : List.of(objects("give", Lists.concat(List.of(to.namespace() + "/" + to.name()), names)));
+                : List.of(objects("give", Lists.concat(List.of(to.namespace() + "/" + to.name()), names))
+                        .partOf(anyObjects("give")));
+    }
+
+    /** The release that an object belongs to, as {@code namespace/name}; only the slash if there is none. */
+    static String release(JsonNode object) {
+        var marks = object.at("/metadata/annotations");
+        return marks.path("meta.helm.sh/release-namespace").asText() + "/"
+                + marks.path("meta.helm.sh/release-name").asText();
+    }
+
+    static boolean keeps(JsonNode object) {
+        return object.at("/metadata/annotations/helm.sh~1resource-policy")
+                .asText()
+                .equals("keep");
     }
 
     /** What a plan shows in place of {@link #objects(String, Stream)} if it cannot know them. */
@@ -63,9 +78,11 @@ final class Helm {
         return objects(
                 verb,
                 List.of(
-                        verb.equals("keep")
-                                ? "the release's CRDs, namespaces and claims"
-                                : "the hooks of a revision that did not end"));
+                        switch (verb) {
+                            case "keep" -> "the release's CRDs, namespaces and claims, and objects of other add-ons";
+                            case "give" -> "the objects that move into a chart";
+                            default -> "the hooks of a revision that did not end";
+                        }));
     }
 
     private static Op.Exec objects(String verb, List<String> names) {

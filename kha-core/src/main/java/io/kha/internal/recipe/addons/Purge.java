@@ -126,7 +126,11 @@ public final class Purge {
         return all;
     }
 
-    private static ChartObject object(FoundAddons.Noted noted) {
+    static List<ChartObject> objects(Fleet fleet) {
+        return manifests(fleet).stream().map(Map.Entry::getValue).toList();
+    }
+
+    static ChartObject object(FoundAddons.Noted noted) {
         var path = noted.path();
         return new ChartObject(
                 path.replaceFirst("^/(?:api|apis(?=/))/((?:[^/]+/)?v\\d[^/]*)/.*", "$1"),

@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class Revision {
     static final Read.Api ALL = FoundAddons.RELEASES;
 
-    private static final Pattern SEPARATOR = Pattern.compile("(?m)^---");
+    static final Pattern SEPARATOR = Pattern.compile("(?m)^---");
     private static final Pattern SOURCE = Pattern.compile("\\A\\s*# Source: (\\S+)");
 
     private final JsonNode secret;
@@ -76,6 +77,16 @@ final class Revision {
                                 + "/secrets?labelSelector=owner%3Dhelm,name%3D" + chart.name()
                                 + ",status!%3Dsuperseded")))
                 .filter(revision -> !revision.is("uninstalled"));
+    }
+
+    /** The last revision from before kha took this release over. Helm forgets it after ten more; by then its objects are marked as kept. */
+    Optional<Revision> beforeKha(Fleet fleet) {
+        if (!secret.at("/metadata/labels").has(FoundAddons.OURS)) {
+            return Optional.of(this);
+        }
+        var foreign = new Read.Api("/api/v1/namespaces/" + namespace() + "/secrets?labelSelector=owner%3Dhelm,name%3D"
+                + name() + ",!" + FoundAddons.OURS);
+        return number() == 1 ? Optional.empty() : last(in(fleet, foreign));
     }
 
     static Optional<Revision> last(List<Revision> revisions) {
@@ -177,50 +188,56 @@ final class Revision {
 
     /** Names the first document whose objects are unknown, and so are missing from all that this revision tells. */
     Optional<String> unreadable() {
-        for (var text : Stream.of(texts(), definitionTexts(), blockingHookTexts())
-                .flatMap(some -> some)
-                .toList()) {
+        return unreadable(
+                Stream.of(texts(), definitionTexts(), blockingHookTexts()).flatMap(some -> some),
+                "the release " + name());
+    }
+
+    static Optional<String> unreadable(Stream<String> texts, String whose) {
+        for (var text : texts.toList()) {
             try {
                 YamlDocuments.read(text);
             } catch (UnreadableYaml e) {
                 var source = SOURCE.matcher(text);
-                return Optional.of(
-                        e.about((source.find() ? source.group(1) : "a document") + " of the release " + name()));
+                return Optional.of(e.about((source.find() ? source.group(1) : "a document") + " of " + whose));
             }
         }
         return Optional.empty();
     }
 
     /**
-     * Marks the objects that hold data as kept, if some are not. An uninstallation looks for that mark in this record, not in the objects.
+     * Marks objects as kept, if some are not. An uninstallation looks for that mark in this record, not in the objects.
      */
-    Optional<Op> sparing(Fleet fleet) {
-        var spared = texts().map(this::spared).toList();
+    Optional<Op> sparing(Predicate<ChartObject> stays, Fleet fleet) {
+        var spared = texts().map(text -> spared(text, stays)).toList();
         if (spared.equals(texts().toList())) {
             return Optional.empty();
         }
         var changed = release().deepCopy().put("manifest", String.join("---", spared));
         var patch = JSON.createObjectNode();
         patch.putObject("data").put("release", packed(changed));
-        return Optional.of(new Op.Api(
-                "mark the CRDs, namespaces and claims of the release " + name() + " as kept",
+        return Optional.of(sparing(Content.of(Secret.of(patch.toString())), fleet));
+    }
+
+    Op sparing(Content patch, Fleet fleet) {
+        return new Op.Api(
+                "mark the data of the release " + name() + ", and objects that are not its alone, as kept",
                 "PATCH",
                 "/api/v1/namespaces/" + namespace() + "/secrets/" + ApiLists.name(secret),
                 "application/merge-patch+json",
-                Content.of(Secret.of(patch.toString())),
+                patch,
                 Map.of(
                         ALL,
-                        fleet.seen(Fleet.API).get(ALL)))); // an apply reads it again; a plan can go on with what it has
+                        fleet.seen(Fleet.API).get(ALL))); // an apply reads it again; a plan can go on with what it has
     }
 
     /** Helm looks at documents, so a list with one such object is kept as a whole. */
-    private String spared(String text) {
+    private String spared(String text, Predicate<ChartObject> stays) {
         for (var document : YamlTrees.ifReadable(text)) {
-            if (ChartObject.unlisted(document).anyMatch(object -> ChartObject.of(object, namespace())
-                            .holdsData())
-                    && !document.at("/metadata/annotations/helm.sh~1resource-policy")
-                            .asText()
-                            .equals("keep")) {
+            if (ChartObject.unlisted(document)
+                            .map(object -> ChartObject.of(object, namespace()))
+                            .anyMatch(stays)
+                    && !Helm.keeps(document)) {
                 var metadata = document.withObject("/metadata");
                 var annotations = metadata.get("annotations") instanceof ObjectNode given
                         ? given

@@ -8,7 +8,7 @@ import java.util.Map;
 public final class Selectors {
     private Selectors() {}
 
-    /** Whether an object is what the query's label and field selectors ask for: equalities only. */
+    /** Whether an object is what the query's label and field selectors ask for: equalities, and keys that are there or not. */
     public static boolean match(ObjectNode object, Map<String, String> query) {
         return all(
                         query.getOrDefault("labelSelector", ""),
@@ -40,7 +40,8 @@ public final class Selectors {
         for (var term : selector.split(",")) {
             int equals = term.indexOf('=');
             if (equals < 0) {
-                if (!term.isBlank() && value.apply(term.strip()).isMissingNode()) {
+                if (!term.isBlank()
+                        && value.apply(term.strip().replace("!", "")).isMissingNode() != term.contains("!")) {
                     return false;
                 }
                 continue;

@@ -37,6 +37,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  */
 final class HelmScripts {
     private static final String FOLDER = "/run/kha/charts";
+    private static final String RENDERED = "/run/kha/rendered";
     private static final Pattern PLACE = Pattern.compile("\\{\\{ *(\\.[\\w.]+) *}}");
     private static final String KEEP = "/metadata/annotations/helm.sh~1resource-policy";
 
@@ -68,6 +69,19 @@ final class HelmScripts {
         }
     }
 
+    static void render(SimulatedHost host, List<String> arguments) {
+        var files = HostParts.of(host).files;
+        try {
+            var helm = new HelmScripts(host, arguments.get(1), arguments.get(2));
+            var text = "# " + arguments.get(0).replace("try", "client") + " " + arguments.get(3) + "\n"
+                    + helm.rendered(arguments).path("manifest").asText();
+            files.mkdir(RENDERED, "0700", "root:root");
+            files.write(RENDERED + "/" + helm.name + ".gz", "0600", "root:root", gzip(text));
+        } finally {
+            files.removeTree(FOLDER);
+        }
+    }
+
     static void objects(SimulatedHost host, List<String> arguments) {
         var objects = ApiServers.objects(host);
         boolean give = arguments.get(0).equals("give");
@@ -87,6 +101,10 @@ final class HelmScripts {
             } else if (object != null) {
                 var kept = object.deepCopy();
                 marks.forEach(kept.withObject("/metadata/annotations")::put);
+                if (give) {
+                    kept.withObject("/metadata/annotations").remove("io.kha/digest");
+                    kept.withObject("/metadata/labels").put("app.kubernetes.io/managed-by", "Helm");
+                }
                 objects.put(path, kept);
             }
         }
@@ -139,6 +157,13 @@ final class HelmScripts {
             object.withObject("/metadata/annotations")
                     .put("meta.helm.sh/release-name", name)
                     .put("meta.helm.sh/release-namespace", namespace);
+            var there = objects.get(path(object));
+            if (there != null && !there.at(KEEP).isMissingNode()) { // Helm patches, which leaves what others have added
+                object.withObject("/metadata/annotations").set("helm.sh/resource-policy", there.at(KEEP));
+            }
+            if (there != null && there.has("status") && !object.has("status")) {
+                object.set("status", there.get("status"));
+            }
             objects.put(path(object), object);
         }
         var secret = Json.object().put("apiVersion", "v1").put("kind", "Secret").put("type", "helm.sh/release.v1");
@@ -154,10 +179,20 @@ final class HelmScripts {
 
     private void requireOurs(ObjectNode wanted) {
         var there = objects.get(path(wanted));
-        if (there != null
-                && !there.at("/metadata/annotations/meta.helm.sh~1release-name")
+        if (there == null) {
+            return;
+        }
+        if (wanted.path("apiVersion").asText().equals("apps/v1")
+                && !there.at("/spec/selector").equals(wanted.at("/spec/selector"))) {
+            throw new OpFailure(
+                    1, "Error: cannot patch " + there.at("/metadata/name") + ": spec.selector: field is immutable");
+        }
+        var marks = there.at("/metadata/annotations");
+        if (!marks.path("meta.helm.sh/release-name").asText().equals(name)
+                || !marks.path("meta.helm.sh/release-namespace").asText().equals(namespace)
+                || !there.at("/metadata/labels/app.kubernetes.io~1managed-by")
                         .asText()
-                        .equals(name)) {
+                        .equals("Helm")) {
             throw new OpFailure(
                     1,
                     "Error: " + wanted.path("kind").asText() + " " + there.at("/metadata/name")
@@ -206,20 +241,27 @@ final class HelmScripts {
                 var data = Json.base64(text);
                 release.withArray("/chart/files").addObject().put("name", file).put("data", data);
             } else if (file.matches("templates/.*\\.yaml") && !filled.contains("{{")) {
-                Json.readAll(filled).forEach(object -> add(object, release, manifest));
+                for (var document : filled.split("(?m)^---", -1)) {
+                    Json.readAll(document)
+                            .forEach(object -> add(
+                                    object,
+                                    "---\n# Source: " + name + "/" + file + "\n" + document + "\n",
+                                    release,
+                                    manifest));
+                }
             }
         });
         return release.put("manifest", manifest.toString());
     }
 
-    private static void add(ObjectNode object, ObjectNode release, StringBuilder manifest) {
+    private static void add(ObjectNode object, String text, ObjectNode release, StringBuilder manifest) {
         var annotations = object.at("/metadata/annotations");
         if (annotations.has("helm.sh/hook")) {
             var hook = release.withArray("/hooks").addObject().put("manifest", Json.yaml(object));
             Stream.of(annotations.path("helm.sh/hook-delete-policy").asText().split(","))
                     .forEach(hook.putArray("delete_policies")::add);
         } else {
-            manifest.append(Json.yaml(object));
+            manifest.append(text);
         }
     }
 
@@ -283,13 +325,17 @@ final class HelmScripts {
     }
 
     private static String packed(ObjectNode release) {
+        return Base64.getEncoder().encodeToString(Base64.getEncoder().encode(gzip(release.toString())));
+    }
+
+    private static byte[] gzip(String text) {
         var packed = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(packed)) {
-            out.write(release.toString().getBytes(StandardCharsets.UTF_8));
+            out.write(text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Base64.getEncoder().encodeToString(Base64.getEncoder().encode(packed.toByteArray()));
+        return packed.toByteArray();
     }
 
     private ApiPath path(ObjectNode object) {

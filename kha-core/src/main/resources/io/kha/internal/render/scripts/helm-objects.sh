@@ -3,11 +3,14 @@ verb=$1
 shift
 marks=(helm.sh/resource-policy=keep)
 if [ "$verb" = give ]; then # to the release NAMESPACE/NAME
-  marks=("meta.helm.sh/release-namespace=${1%/*}" "meta.helm.sh/release-name=${1#*/}")
+  marks=("meta.helm.sh/release-namespace=${1%/*}" "meta.helm.sh/release-name=${1#*/}" io.kha/digest-)
   shift
 fi
 for object; do
   IFS=/ read -r namespace kind name <<<"$object"
+  if [ "$verb" = give ]; then
+    as_admin label -n "$namespace" --overwrite --field-selector "metadata.name=$name" -- "$kind" app.kubernetes.io/managed-by=Helm
+  fi
   if [ "$verb" != delete ]; then # with a selector, because an object may be gone
     as_admin annotate -n "$namespace" --overwrite --field-selector "metadata.name=$name" -- "$kind" "${marks[@]}"
   else

@@ -1,0 +1,52 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.Chart;
+import io.kha.Secret;
+import io.kha.internal.model.ChartValues;
+import io.kha.internal.model.Charts;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.PasswordFiles;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What Helm needs of a chart on a master.
+ *
+ * @param ops send the values, and the chart if it is on this machine
+ * @param source the arguments by which Helm finds the chart
+ * @param values the arguments by which Helm finds the values
+ */
+record ChartFiles(List<Op> ops, List<String> source, List<String> values) {
+    private static final String VALUES = Helm.FOLDER + "/values.json";
+    private static final String SECRET_VALUES = Helm.FOLDER + "/secret-values.json";
+
+    static ChartFiles of(Chart chart, Seen master, Fleet fleet) {
+        var ops = new ArrayList<Op>(
+                List.of(Helm.ended(chart.timeout()), new Op.MakeDirectory(Helm.FOLDER, "0700", NeededOps.ROOT)));
+        var source = source(chart, ops, fleet);
+        var values = new ArrayList<>(List.of("--values=" + VALUES));
+        ops.add(NeededOps.written(
+                VALUES, "0600", Content.of(ChartValues.text(ChartValues.plain(chart, fleet.cluster())))));
+        var secret = ChartValues.secret(chart, fleet.cluster());
+        if (!secret.isEmpty()) {
+            var text = "# " + PasswordFiles.salt(master) + "\n" + ChartValues.json(secret) + "\n";
+            ops.add(NeededOps.written(SECRET_VALUES, "0600", Content.of(Secret.of(text))));
+            values.add("--values=" + SECRET_VALUES);
+        }
+        return new ChartFiles(ops, source, values);
+    }
+
+    private static List<String> source(Chart chart, List<Op> ops, Fleet fleet) {
+        if (chart.path().isEmpty() && ChartState.archive(chart, fleet).isEmpty()) {
+            return Charts.remote(chart);
+        }
+        var archive = ChartState.archive(chart, fleet).orElseThrow();
+        boolean folder = archive.path().toString().endsWith(Charts.PACKED_FOLDER);
+        ops.add(NeededOps.written(Helm.FOLDER + (folder ? "/chart.tar" : "/chart.tgz"), "0600", archive));
+        return List.of(Helm.FOLDER + (folder ? "/chart" : "/chart.tgz"));
+    }
+}

@@ -1,0 +1,128 @@
+package io.kha.internal.recipe.addons;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Chart;
+import io.kha.Loss;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.step.LiveObjects;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What Helm would delete, and what Kubernetes would delete after it. Each method takes a fleet without planned changes. */
+final class ChartLosses {
+    private ChartLosses() {}
+
+    /** The objects of a revision that Helm must not delete: those with data, those of manifests, and those that were there before kha. */
+    static Stream<ChartObject> spared(Revision revision, Fleet now) {
+        var others = new ArrayList<>(Purge.objects(now));
+        if (!now.cluster().addons().purged().contains(revision.name())) {
+            revision.beforeKha(now).ifPresent(found -> found.objects().forEach(others::add));
+        }
+        var shared = ChartObject.among(revision.objects().toList(), others, now);
+        return revision.objects().filter(object -> object.holdsData() || shared.contains(object));
+    }
+
+    /** The objects that go when a release is uninstalled, as the API has them. */
+    static Map<ChartObject, JsonNode> uninstalled(Revision last, List<Move> moves, Fleet now) {
+        var staying = Lists.concat(
+                spared(last, now).toList(), moves.stream().map(Move::object).toList());
+        var going = ChartObject.live(ChartObject.without(last.objects().toList(), staying, now), now);
+        boolean purged = now.cluster().addons().purged().contains(last.name());
+        var owners = List.of("/", last.namespace() + "/" + last.name());
+        going.values().removeIf(live -> !owners.contains(Helm.release(live)) || (Helm.keeps(live) && !purged));
+        return going;
+    }
+
+    /** The claims that go with objects. */
+    static List<Loss> claims(Collection<JsonNode> going, String step, Fleet now) {
+        return new LiveObjects(now.seen(Fleet.API))
+                .claimsLostWith(going.stream().map(LiveObjects::uid).collect(Collectors.toSet()), step);
+    }
+
+    /** What is lost when Helm runs for a chart, as far as that is known: without a rendering it is not. */
+    static List<Loss> of(Chart chart, String step, Fleet now) {
+        var losses = new ArrayList<Loss>();
+        var before = ChartState.upgraded(chart, now);
+        before.flatMap(Revision::unreadable)
+                .ifPresent(why -> losses.add(loss(
+                        chart.namespace() + "/?/" + chart.name(),
+                        step,
+                        "the upgrade may delete objects that kha does not know, because " + why)));
+        var rendering = ChartState.difference(chart, now).isEmpty()
+                ? Optional.<Rendering>empty()
+                : Rendering.of(chart, before.isPresent() ? Rendering.Mode.SERVER : Rendering.Mode.CLIENT, now);
+        if (rendering.isEmpty()) {
+            return losses;
+        }
+        var given = rendering.get().objects();
+        if (before.isPresent()) {
+            var staying = Lists.concat(given.keySet(), spared(before.get(), now).toList());
+            var going =
+                    ChartObject.live(ChartObject.without(before.get().objects().toList(), staying, now), now);
+            going.values().removeIf(Helm::keeps);
+            var owned = claims(going.values(), step, now);
+            going.entrySet().removeIf(each -> each.getKey().kind().equals("Job") && hasEnded(each.getValue()));
+            going.forEach((object, live) -> losses.add(loss(
+                    live.at("/metadata").has("namespace") ? object.toString() : object.kind() + "/" + object.name(),
+                    step,
+                    "deleted, because the chart " + chart.name() + " no longer gives it")));
+            losses.addAll(owned);
+        }
+        var sets = given.keySet().stream()
+                .filter(object -> object.kind().equals("StatefulSet"))
+                .toList();
+        ChartObject.live(sets, now).forEach((object, live) -> {
+            var earlier = before.stream().flatMap(revision -> revision.documents()
+                    .filter(each -> ChartObject.of(each, chart.namespace()).equals(object)));
+            boolean hadReplicas = earlier.anyMatch(each -> each.path("spec").hasNonNull("replicas"));
+            scaledDown(live, Objects.requireNonNull(given.get(object)).path("spec"), hadReplicas, now)
+                    .forEach(claim -> losses.add(loss(
+                            claim.toString(),
+                            step,
+                            "the claim is deleted, and its volume may be too: " + object
+                                    + " gets fewer replicas, and has whenScaled: Delete")));
+        });
+        return losses;
+    }
+
+    /** A Job cannot be changed, so charts give it another name in each revision. One that has ended is no loss. */
+    private static boolean hasEnded(JsonNode job) {
+        return Lists.stream(job.at("/status/conditions"))
+                .anyMatch(condition -> condition.path("type").asText().matches("Complete|Failed")
+                        && condition.path("status").asText().equals("True"));
+    }
+
+    /** Helm leaves a field that neither revision has, and removes one that only the old one had. */
+    private static List<ChartObject> scaledDown(JsonNode live, JsonNode next, boolean hadReplicas, Fleet now) {
+        var policy = "/persistentVolumeClaimRetentionPolicy/whenScaled";
+        var spec = live.path("spec");
+        int first = spec.at("/ordinals/start").asInt();
+        int replicas = spec.path("replicas").asInt(1);
+        int nextFirst = next.at("/ordinals/start").asInt();
+        int nextEnd = nextFirst + next.path("replicas").asInt(hadReplicas ? 1 : replicas);
+        if (!next.at(policy).asText(spec.at(policy).asText()).equals("Delete")) {
+            return List.of();
+        }
+        var namespace = live.at("/metadata/namespace").asText();
+        var claims = IntStream.range(first, first + replicas)
+                .filter(ordinal -> ordinal < nextFirst || ordinal >= nextEnd)
+                .boxed()
+                .flatMap(ordinal -> Lists.stream(spec.path("volumeClaimTemplates"))
+                        .map(template -> ApiLists.name(template) + "-" + ApiLists.name(live) + "-" + ordinal))
+                .map(name -> new ChartObject("v1", ChartObject.CLAIM, namespace, name));
+        return List.copyOf(ChartObject.live(claims.toList(), now).keySet());
+    }
+
+    private static Loss loss(String name, String step, String what) {
+        return Loss.of(Loss.OBJECT, Fleet.API.name(), name, step, what);
+    }
+}

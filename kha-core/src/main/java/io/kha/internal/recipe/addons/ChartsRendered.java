@@ -1,0 +1,39 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** {@code charts/rendered}: if objects may move into charts, it is known which objects these give, before anything is deleted. */
+final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
+    ChartsRendered() {
+        super(StepId.CHARTS_RENDERED, "the objects of changed charts are known", List.of(Read.file(Helm.PROGRAM)));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!Helm.runsOn(seen.host(), fleet)) {
+            return Decision.satisfied();
+        }
+        var now = PlannedFleet.unchanged(fleet);
+        return Decision.of(
+                "objects of other add-ons may move into them",
+                Move.rendering(now).stream()
+                        .flatMap(mode -> ChartState.due(now).stream()
+                                .flatMap(chart -> Rendering.needed(chart, mode, seen, fleet).stream()))
+                        .toList());
+    }
+
+    /** Without the API, a plan deletes nothing either. */
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return Decision.satisfied();
+    }
+}

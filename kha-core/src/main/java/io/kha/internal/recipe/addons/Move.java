@@ -1,0 +1,110 @@
+package io.kha.internal.recipe.addons;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Chart;
+import io.kha.internal.adoption.FoundAddons;
+import io.kha.internal.step.LiveObjects;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * An object that leaves manifests or a release, and that another chart of the definition gives.
+ *
+ * @param kept whether Helm must not delete it: it leaves a release that stays, or was there before kha
+ * @param done whether the object is marked as the chart's
+ */
+record Move(ChartObject object, Chart to, boolean kept, boolean done) {
+    /** An object with other values in these cannot be changed into the chart's. It is deleted, and made anew. */
+    private static final List<String> IMMUTABLE = List.of(
+            "/spec/selector/matchLabels",
+            "/spec/serviceName",
+            "/spec/volumeClaimTemplates/0/metadata/name",
+            "/roleRef/name");
+
+    /** How charts have to be rendered before anything is deleted; empty if no object can move. */
+    static Optional<Rendering.Mode> rendering(Fleet now) {
+        var due = ChartState.due(now);
+        if (due.isEmpty()) {
+            return Optional.empty();
+        }
+        var dropped = dropped(now);
+        if (!dropped.stream().allMatch(ChartObject::holdsData)) {
+            return Optional.of(Rendering.Mode.CLIENT);
+        }
+        boolean between = due.size() > 1
+                && due.stream()
+                        .anyMatch(chart -> ChartState.upgraded(chart, now).isPresent());
+        return between || !dropped.isEmpty() ? Optional.of(Rendering.Mode.TRY) : Optional.empty();
+    }
+
+    /** The objects of dropped releases, and those that manifests no longer have. What is purged is not meant to move. */
+    private static List<ChartObject> dropped(Fleet now) {
+        var addons = now.cluster().addons();
+        var noted = FoundAddons.objects(now.seen(Fleet.API))
+                .filter(each -> !addons.purged().contains(each.addon()))
+                .map(Purge::object)
+                .toList();
+        var dropped = new ArrayList<ChartObject>();
+        ChartObject.live(ChartObject.without(noted, Purge.objects(now), now), now)
+                .forEach((object, live) -> {
+                    if (isOfManifests(live)) {
+                        dropped.add(object);
+                    }
+                });
+        ChartsRemoved.dropped(now).stream()
+                .filter(last -> !addons.purged().contains(last.name()))
+                .flatMap(Revision::objects)
+                .forEach(dropped::add);
+        return dropped;
+    }
+
+    private static boolean isOfManifests(JsonNode live) {
+        return live.at("/metadata/annotations").has("io.kha/digest");
+    }
+
+    /** The moves that the renderings show. */
+    static List<Move> all(Fleet fleet) {
+        var now = PlannedFleet.unchanged(fleet);
+        var given = new LinkedHashMap<Chart, Map<ChartObject, JsonNode>>();
+        for (var chart : rendering(now).isEmpty() ? List.<Chart>of() : ChartState.due(now)) {
+            Rendering.of(chart, Rendering.Mode.CLIENT, fleet).ifPresent(found -> given.put(chart, found.objects()));
+        }
+        var left = new HashSet<ChartObject>();
+        given.forEach((chart, objects) -> ChartState.upgraded(chart, now)
+                .ifPresent(before ->
+                        left.addAll(ChartObject.without(before.objects().toList(), objects.keySet(), now))));
+        var leaving = given.isEmpty() ? List.<ChartObject>of() : Lists.concat(dropped(now), left);
+        var found = leaving.isEmpty() ? List.<String>of() : FoundAddons.takenOver(now.seen(Fleet.API));
+        var moves = new ArrayList<Move>();
+        given.forEach((chart, objects) -> {
+            var moving = ChartObject.among(objects.keySet(), leaving, now);
+            var ofUpgraded = ChartObject.among(moving, left, now);
+            ChartObject.live(moving, now).forEach((object, live) -> {
+                if (object.holdsData() || fits(object, Objects.requireNonNull(objects.get(object)), live)) {
+                    boolean done = Helm.release(live).equals(chart.namespace() + "/" + chart.name());
+                    boolean kept = ofUpgraded.contains(object) || found.contains(LiveObjects.uid(live));
+                    moves.add(new Move(object, chart, kept, done && !isOfManifests(live)));
+                }
+            });
+        });
+        return moves;
+    }
+
+    private static boolean fits(ChartObject object, JsonNode given, JsonNode live) {
+        return !object.kind().equals("Job")
+                && IMMUTABLE.stream()
+                        .allMatch(field -> given.at(field).isObject()
+                                ? given.at(field).equals(live.at(field))
+                                : given.at(field)
+                                        .asText("")
+                                        .equals(live.at(field).asText("")));
+    }
+}

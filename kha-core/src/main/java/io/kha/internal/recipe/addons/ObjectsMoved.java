@@ -1,0 +1,67 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code charts/objects-moved}: the objects that move into a chart are marked as its release's, so that nothing deletes or refuses them. */
+final class ObjectsMoved extends FixedReadsStep implements MaintenanceStep {
+    ObjectsMoved() {
+        super(StepId.CHARTS_OBJECTS_MOVED, "objects move into charts", List.of(Read.file(Helm.PROGRAM)));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (!Helm.runsOn(seen.host(), fleet)) {
+            return Decision.satisfied();
+        }
+        var now = PlannedFleet.unchanged(fleet);
+        var moves = Move.all(fleet);
+        var due = ChartState.due(now);
+        var unreadable = due.stream()
+                .flatMap(chart ->
+                        Rendering.of(chart, Rendering.Mode.CLIENT, now).flatMap(Rendering::unreadable).stream())
+                .findFirst();
+        if (unreadable.isPresent() && Move.rendering(now).equals(Optional.of(Rendering.Mode.CLIENT))) {
+            return Decision.refused(
+                    "addons",
+                    "kha cannot tell which of the dropped objects move into a chart, because " + unreadable.get(),
+                    "correct the chart; or drop the objects in one apply, and change the chart in another");
+        }
+        if (moves.stream().allMatch(Move::done)) {
+            return Decision.satisfied();
+        }
+        // All of them again after an interruption, so that a saved plan still shows the commands.
+        var ops = new ArrayList<>(
+                Helm.objects("keep", moves.stream().filter(Move::kept).map(Move::object)));
+        due.forEach(chart -> ops.addAll(Helm.given(
+                chart, moves.stream().filter(move -> move.to().equals(chart)).map(Move::object))));
+        return Decision.change("charts give objects that other add-ons had", ops);
+    }
+
+    @Override
+    public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        return ChartsRemoved.asNow(
+                fleet,
+                now -> Move.rendering(now).isEmpty()
+                        ? Decision.satisfied()
+                        : Decision.change(
+                                "an object that one of the charts gives is not deleted, even if the plan lists it",
+                                Lists.with(
+                                        ChartState.due(now).stream()
+                                                .<Op>map(chart -> Helm.anyObjects("give"))
+                                                .toList(),
+                                        Helm.anyObjects("keep"))));
+    }
+}

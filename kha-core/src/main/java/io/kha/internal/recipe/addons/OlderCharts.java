@@ -1,0 +1,54 @@
+package io.kha.internal.recipe.addons;
+
+import io.kha.Problem;
+import io.kha.internal.model.Charts;
+import io.kha.internal.util.Shown;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Warns of a chart that takes a release back to an earlier version. */
+public final class OlderCharts {
+    private static final Pattern VERSION = Pattern.compile("(\\S+) v?(\\d{1,18}(?:\\.\\d{1,18}){0,2})(?:[-+].*)?");
+
+    private OlderCharts() {}
+
+    public static List<Problem> warnings(Fleet fleet) {
+        var warnings = new ArrayList<Problem>();
+        try {
+            for (var chart : Charts.of(fleet.cluster())) {
+                var installed =
+                        ChartState.upgraded(chart, fleet).map(Revision::chart).orElse("");
+                var wanted = ChartState.version(chart, fleet);
+                if (isOlder(wanted, installed)) {
+                    warnings.add(Problem.warning(
+                            "add-on " + chart.name(),
+                            "the chart goes back from " + Shown.plain(installed) + " to " + Shown.plain(wanted)
+                                    + "; the older version may not read the data that the newer one has written",
+                            "check that the definition and the chart are the current ones"));
+                }
+            }
+        } catch (UnknownRead u) {
+            return warnings; // there is no cluster yet, or the plan is not about add-ons
+        }
+        return warnings;
+    }
+
+    private static boolean isOlder(String wanted, String installed) {
+        var next = VERSION.matcher(wanted);
+        var present = VERSION.matcher(installed);
+        return next.matches()
+                && present.matches()
+                && next.group(1).equals(present.group(1))
+                && Arrays.compare(numbers(next.group(2)), numbers(present.group(2))) < 0;
+    }
+
+    private static long[] numbers(String version) {
+        return Arrays.copyOf(
+                Stream.of(version.split("\\.", -1)).mapToLong(Long::parseLong).toArray(), 3);
+    }
+}

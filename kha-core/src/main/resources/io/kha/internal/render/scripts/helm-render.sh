@@ -1,0 +1,26 @@
+# plan: render the chart of the release $2 in the namespace $3
+mode=$1 release=$2 namespace=$3 key=$4
+shift 4
+trap 'rm -rf /run/kha/charts' EXIT # it has secret values
+umask 077
+mkdir -p /run/kha/charts /run/kha/rendered
+rm -rf /run/kha/charts/chart
+[ ! -e /run/kha/charts/chart.tar ] || tar -xmf /run/kha/charts/chart.tar -C /run/kha/charts
+if [ "$mode" = server ]; then
+  set -- "$@" --is-upgrade --dry-run=server
+  # Without --validate, Helm 3 does not ask the cluster for its kinds. Helm 4 refuses the two flags together.
+  flags=$(helm upgrade --help)
+  [[ $flags = *--server-side* ]] || set -- "$@" --validate
+else
+  versions=$(as_admin api-versions)
+  for version in $versions; do set -- "$@" "--api-versions=$version"; done
+fi
+if (use_proxy && helm template "$release" --namespace "$namespace" --kubeconfig /etc/kubernetes/admin.conf --no-hooks "$@") >/run/kha/charts/objects; then
+  mode=${mode/try/client}
+elif [ "$mode" = client ]; then
+  fail "the chart $release cannot be rendered, so kha has deleted no dropped object; if it needs another add-on's objects, drop them in an apply that does not change it"
+elif [ "$mode" = server ]; then
+  fail "the chart $release cannot be rendered, so its release has not changed"
+fi
+{ echo "# $mode $key" && cat /run/kha/charts/objects; } | gzip -n >/run/kha/charts/objects.gz
+mv /run/kha/charts/objects.gz "/run/kha/rendered/$release.gz"

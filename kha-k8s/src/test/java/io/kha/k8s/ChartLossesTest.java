@@ -1,0 +1,268 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Addon;
+import io.kha.Addons;
+import io.kha.Chart;
+import io.kha.Cluster;
+import io.kha.Loss;
+import io.kha.Manifests;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.k8s.internal.json.Doc;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What Helm and Kubernetes delete when charts change, and objects that move between add-ons. */
+class ChartLossesTest extends WithSnapshots {
+    private static final String WEB = "/apis/apps/v1/namespaces/shop/deployments/web";
+    private static final String DB = "/apis/apps/v1/namespaces/shop/statefulsets/db";
+    private static final String KEY = "/api/v1/namespaces/shop/secrets/key";
+    private static final String CLAIMS = "/api/v1/namespaces/shop/persistentvolumeclaims";
+    private static final String SPACE = "{apiVersion: v1, kind: Namespace, metadata: {name: shop}}\n";
+    private static final String SECRET =
+            "{apiVersion: v1, kind: Secret, metadata: {name: key, namespace: shop}, data: {key: c3dvcmRmaXNo}}\n";
+
+    /** Helm keeps the tab. */
+    private static final String CLAIM =
+            "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\t\n  name: data\n  namespace: shop\n";
+
+    private static final String DEPLOYMENT = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web, namespace: shop}
+            spec:
+              selector: {matchLabels: {app: web}}
+              template:
+                metadata: {labels: {app: web}}
+                spec: {containers: [{name: app, image: "registry.example.org/app:1"}]}
+            """;
+
+    private int charts;
+
+    @BeforeEach
+    void buildTheCluster() {
+        build("units");
+    }
+
+    private static String database(int replicas, String policy) {
+        return DEPLOYMENT.replace("Deployment", "StatefulSet").replace("web", "db") + "  replicas: " + replicas
+                + "\n  persistentVolumeClaimRetentionPolicy: {" + policy
+                + "}\n  volumeClaimTemplates: [{metadata: {name: disk}, spec: {accessModes: [ReadWriteOnce]}}]\n";
+    }
+
+    private Path write(String name, String text) {
+        try {
+            Files.createDirectories(folder.resolve(name).getParent());
+            return Files.writeString(folder.resolve(name), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Chart chart(String version, String... objects) {
+        var own = "chart-" + ++charts;
+        write(own + "/Chart.yaml", "{apiVersion: v2, name: shop, version: " + version + "}");
+        write(own + "/templates/all.yaml", String.join("---\n", objects));
+        return Chart.of("shop", folder.resolve(own)).namespace("shop");
+    }
+
+    private Cluster with(Addon... addons) {
+        return cluster.with(c -> c.addons(Addons.of(addons).helm(write("helm", "#!/bin/sh\n"))));
+    }
+
+    /** Empty for an object that is gone, and another for one that was made anew. */
+    private List<String> uids(String... paths) {
+        return Stream.of(paths)
+                .map(path -> Doc.parse(fleet.ask("GET", path, "", "").body()).text("metadata", "uid"))
+                .filter(uid -> !uid.isEmpty())
+                .toList();
+    }
+
+    private static List<String> lost(Plan plan) {
+        return plan.destroys().stream().map(Loss::name).toList();
+    }
+
+    private void post(String path, String object) {
+        assertEquals(201, fleet.ask("POST", path, "application/json", object).status());
+    }
+
+    @Test
+    void anUpgradeStopsAtADeletionThatItsPlanDidNotName_andTheNextPlanNamesIt() {
+        apply(kha.plan(with(chart("1.0.0", DEPLOYMENT, database(1, "whenDeleted: Delete"), SECRET, CLAIM))));
+        var half = with(chart("1.0.1", DEPLOYMENT));
+        var first = kha.plan(half);
+        assertEquals(List.of(), lost(first));
+        says("to shop 1.0.1 (sha256", first.diff());
+        says(
+                "did not name: shop/StatefulSet/db, shop/Secret/key",
+                assertInstanceOf(Outcome.Failed.class, kha.apply(first)));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(first));
+        assertEquals(3, uids(DB, KEY, CLAIMS + "/disk-db-0").size());
+
+        var second = Converged.to(kha, half);
+        assertEquals(
+                List.of("shop/StatefulSet/db", "shop/Secret/key", "shop/PersistentVolumeClaim/disk-db-0"),
+                lost(second));
+        assertEquals(List.of(), uids(DB, KEY, CLAIMS + "/disk-db-0"));
+        assertEquals(2, uids(WEB, CLAIMS + "/data").size());
+        assertEquals(List.of(), host(0).below("/run/kha/rendered"));
+    }
+
+    @Test
+    void anOrdinaryUpgradeDestroysNothing_andAnOlderChartIsWarnedOf() {
+        var job = "{apiVersion: batch/v1, kind: Job, metadata: {name: migrate-9}, spec: {template: {spec: {}}}}\n";
+        apply(kha.plan(with(chart("9.0.0", DEPLOYMENT, SECRET, job))));
+        var newer = kha.plan(with(chart("10.0.0", DEPLOYMENT, SECRET, CLAIM)));
+        assertEquals(List.of(), lost(newer));
+        assertEquals(cluster.warnings(), newer.problems());
+        apply(newer);
+        assertFalse((newer.toJson() + fleet.log()).contains("c3dvcmRmaXNo"));
+        says(
+                "goes back from shop 10.0.0 to shop 9.1.0",
+                kha.plan(with(chart("9.1.0", DEPLOYMENT))).problems());
+    }
+
+    @Test
+    void theClaimsOfReplicasThatGoAreNamed() {
+        apply(kha.plan(with(chart("1.0.0", database(3, "whenScaled: Delete")))));
+        var fewer = with(chart("1.0.0", database(2, "whenScaled: Delete")));
+        says("did not name: shop/PersistentVolumeClaim/disk-db-2", kha.apply(kha.plan(fewer)));
+        assertEquals(List.of("shop/PersistentVolumeClaim/disk-db-2"), lost(Converged.to(kha, fewer)));
+        assertEquals(List.of(), uids(CLAIMS + "/disk-db-2"));
+        apply(kha.plan(with(chart("1.0.0", database(1, "whenScaled: Retain")))));
+        assertEquals(2, uids(CLAIMS + "/disk-db-0", CLAIMS + "/disk-db-1").size());
+    }
+
+    @Test
+    void aDroppedChartNamesTheClaimsThatGoWithTheirOwners() {
+        var kind = """
+                {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: queues.example.org},
+                 spec: {group: example.org, scope: Namespaced, names: {kind: Queue, plural: queues}}}
+                """;
+        var queue = "{apiVersion: example.org/v1, kind: Queue, metadata: {name: mail}}\n";
+        apply(kha.plan(with(chart("1.0.0", kind, queue, database(1, "whenDeleted: Delete"), CLAIM))));
+        var owned = "{kind: %s, metadata: {name: %s, ownerReferences: [%s]}}";
+        var mail = "{apiVersion: example.org/v1, kind: Queue, name: mail}";
+        var maps = "/api/v1/namespaces/shop/configmaps";
+        post(maps, owned.formatted("ConfigMap", "between", mail));
+        post(maps, owned.formatted("ConfigMap", "staying", ""));
+        post(
+                CLAIMS,
+                owned.formatted("PersistentVolumeClaim", "spool", "{apiVersion: v1, kind: ConfigMap, name: between}"));
+        post(
+                CLAIMS,
+                owned.formatted(
+                        "PersistentVolumeClaim",
+                        "shared",
+                        mail + ", {apiVersion: v1, kind: ConfigMap, name: staying}"));
+
+        assertEquals(
+                List.of("shop", "shop/PersistentVolumeClaim/disk-db-0", "shop/PersistentVolumeClaim/spool"),
+                lost(Converged.to(kha, with())));
+        assertEquals(List.of(), uids(CLAIMS + "/disk-db-0", CLAIMS + "/spool"));
+        assertEquals(2, uids(CLAIMS + "/data", CLAIMS + "/shared").size());
+    }
+
+    @Test
+    void objectsMoveFromAChartToManifests() {
+        apply(kha.plan(with(chart("1.0.0", DEPLOYMENT, SECRET))));
+        var before = uids(WEB, KEY);
+        var key = Manifests.of("key", SECRET);
+        var rest = chart("1.1.0", DEPLOYMENT);
+        assertEquals(List.of(), lost(Converged.to(kha, with(key, rest))));
+        var web = Manifests.of("web", DEPLOYMENT);
+        apply(kha.plan(with(key, web, rest)));
+        Converged.to(kha, with(key, web));
+        assertEquals(before, uids(WEB, KEY));
+    }
+
+    @Test
+    void objectsMoveFromManifestsToAChart_andOnToARenamedOne() {
+        apply(kha.plan(with(Manifests.of("shop", String.join("---\n", SPACE, DEPLOYMENT, SECRET, CLAIM)))));
+        var before = uids(WEB, CLAIMS + "/data");
+        Converged.to(kha, with(chart("1.0.0", DEPLOYMENT, CLAIM)));
+        assertEquals(List.of(), uids(KEY));
+        Converged.to(kha, with(chart("2.0.0", DEPLOYMENT, CLAIM).name("store")));
+        assertEquals(before, uids(WEB, CLAIMS + "/data"));
+
+        Converged.to(kha, with(chart("3.0.0", DEPLOYMENT.replace("app: web", "app: other"), CLAIM)));
+        assertNotEquals(before.subList(0, 1), uids(WEB), "a selector cannot be changed");
+        assertEquals(before.subList(1, 2), uids(CLAIMS + "/data"));
+    }
+
+    @Test
+    void anObjectMovesBetweenChartsThatBothStay() {
+        apply(kha.plan(with(chart("1.0.0", CLAIM).name("base"), chart("1.0.0", DEPLOYMENT, SECRET))));
+        var before = uids(KEY);
+        var moved = with(chart("1.1.0", CLAIM, SECRET).name("base"), chart("1.1.0", DEPLOYMENT));
+        assertEquals(List.of(), lost(Converged.to(kha, moved)));
+        assertEquals(before, uids(KEY));
+    }
+
+    @Tag("slow")
+    @Test
+    void aSavedMoveGoesOnAfterAFailureAtAnyOperation() {
+        apply(kha.plan(with(Manifests.of("key", SPACE + "---\n" + SECRET), chart("1.0.0", DEPLOYMENT, CLAIM))));
+        var before = uids(WEB, KEY, CLAIMS + "/data");
+        var moved = with(chart("2.0.0", DEPLOYMENT, SECRET, CLAIM).name("store"));
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(moved), op -> true);
+        Converged.check(kha, moved);
+        assertEquals(before, uids(WEB, KEY, CLAIMS + "/data"));
+    }
+
+    @Tag("slow")
+    @Test
+    void aRestoreGoesOnWithAChartThatGivesLessThanTheBackupHas() {
+        var earlier = with(chart("1.0.0", DEPLOYMENT, SECRET));
+        apply(kha.plan(earlier));
+        var backup = newFile();
+        kha.backup(earlier, backup);
+        var later = with(chart("2.0.0", DEPLOYMENT));
+        says("did not name: shop/Secret/key", kha.apply(kha.restore(later, backup)));
+        apply(kha.plan(later)); // only ends the restore
+        assertEquals(List.of("shop/Secret/key"), lost(Converged.to(kha, later)));
+    }
+
+    @Test
+    void whatAReleaseHadBeforeItWasTakenOverIsNotDeleted() {
+        apply(kha.plan(with(chart("1.0.0", DEPLOYMENT, SECRET))));
+        var record = "/api/v1/namespaces/shop/secrets/sh.helm.release.v1.shop.v1";
+        fleet.ask("PATCH", record, "application/merge-patch+json", "{metadata: {labels: {io.kha/chart: null}}}");
+        var before = uids(WEB, KEY);
+        Converged.to(kha, with(chart("1.1.0", DEPLOYMENT, database(1, "")).takeOver(true)));
+        fleet.ask("DELETE", record, "", ""); // as after ten more revisions
+        Converged.to(kha, with());
+        assertEquals(before, uids(WEB, KEY, DB));
+    }
+
+    @Test
+    void whatManifestsTookOverIsNotDeletedByTheChartThatItMovesTo() {
+        create("own");
+        var map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: own, namespace: default}}\n";
+        apply(kha.plan(with(Manifests.of("map", map))));
+        apply(kha.plan(with(chart("1.0.0", map))));
+        apply(kha.plan(with()));
+        assertTrue(exists("own"));
+    }
+
+    @Test
+    void anEmptyFileOfValuesIsRefused() {
+        says("the file is empty", refusal(() -> with(chart("1.0.0").values(write("values.yaml", "\n")))));
+        assertTrue(kha.plan(with(chart("1.0.0").values(write("values.yaml", "{}"))))
+                .errors()
+                .isEmpty());
+    }
+}
