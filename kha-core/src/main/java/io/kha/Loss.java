@@ -54,6 +54,12 @@ public final class Loss {
      */
     public static final String OBJECT = "object";
 
+    /**
+     * An operation of one of kha's own steps can delete or overwrite something, and the step says neither what is lost nor why nothing is.
+     * The name is the operation, such as {@code remove /etc/motd}.
+     */
+    public static final String UNEXPLAINED = "unexplained";
+
     private final String kind;
     private final String host;
     private final String name;

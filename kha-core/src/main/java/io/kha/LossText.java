@@ -33,6 +33,7 @@ final class LossText {
             case Loss.ADDON -> Plan.counted(count, "add-on");
             case Loss.OBJECT -> Plan.counted(count, "object");
             case Loss.UNKNOWN -> "unknown pods on " + Plan.counted(count, "node");
+            case Loss.UNEXPLAINED -> "whatever " + Plan.counted(count, "operation") + " may delete or overwrite";
             default -> count + " of kind " + kind;
         };
     }

@@ -141,6 +141,19 @@ class RotatedObjectsTest {
     }
 
     @Test
+    void aRestartNamesTheEmptyDirDataThatItDeletes() {
+        create(APPS + "deployments", workload("web", CONTAINERS));
+        assertEquals(List.of(), first().destroys());
+        create(APPS + "deployments", workload("cache", CONTAINERS + ", volumes: [{name: data, emptyDir: {}}]"));
+        var plan = first();
+        assertEquals(
+                List.of("empty-dir default/Deployment/cache"),
+                plan.destroys().stream().map(l -> l.kind() + " " + l.name()).toList());
+        kha.apply(plan).orThrow();
+        assertEquals(1, restarts("cache"));
+    }
+
+    @Test
     void anInterruptedStageRestartsNothingTwice() {
         create(APPS + "deployments", workload("a", CONTAINERS));
         create(APPS + "deployments", workload("b", CONTAINERS));

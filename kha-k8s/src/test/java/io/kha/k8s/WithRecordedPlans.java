@@ -1,5 +1,7 @@
 package io.kha.k8s;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import io.kha.Loss;
 import io.kha.Cluster;
 import io.kha.Plan;
 import io.kha.fixtures.Fleets;
@@ -42,6 +44,12 @@ abstract class WithRecordedPlans extends WithSeededHosts {
     }
 
     void record(String title, Plan plan) {
+        assertEquals(
+                List.of(),
+                plan.destroys().stream()
+                        .filter(loss -> loss.kind().equals(Loss.UNEXPLAINED))
+                        .toList(),
+                "let the step name its loss, or say in harmless.yaml why nothing is lost");
         add(lines, title, PlanText.of(plan));
         var waiting = plan.errors().isEmpty() ? PlanText.waits(plan, waits(plan)) : List.<String>of();
         if (!waiting.isEmpty()) {

@@ -1,5 +1,8 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.document.StepLosses;
+import io.kha.internal.step.Harmless;
+import io.kha.Loss;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
@@ -100,7 +103,12 @@ final class Planner {
                                 "kha cannot tell what the step destroys: " + u.getMessage(),
                                 Remedies.of(u) + ", then plan again")));
         steps.clear();
-        steps.addAll(named);
+        named.forEach(step -> steps.add(step.destroys() ? step : StepLosses.with(step, unexplained(step))));
+    }
+
+    private List<Loss> unexplained(PlannedStep planned) {
+        var step = graph.at(planned.id()).iterator().next().step();
+        return Harmless.unexplained(step, planned.host(), ops(planned).orElseThrow());
     }
 
     /** Finds reads that are announced for the wrong place. Checks the first host of each step. */

@@ -157,6 +157,15 @@ public enum StepId {
         return Optional.ofNullable(BY_ID.get(id));
     }
 
+    /** Like {@link #of}, but also for the id of an add-on's step, and of a stage's. */
+    static Optional<StepId> behind(String id) {
+        return of(id).or(() -> EnumSet.range(CHART, STAGE_OVER).stream()
+                .filter(step -> step.compareTo(STAGE_ALLOWED) < 0
+                        ? id.startsWith(step.ofAddon(""))
+                        : Stream.of(Rotation.values()).map(step::in).anyMatch(id::equals))
+                .findFirst());
+    }
+
     /** The id as users, recipes and plans have it. */
     public String id() {
         return id;

@@ -2,6 +2,8 @@ package io.kha.internal.recipe;
 
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Harmless;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Cluster;
@@ -150,6 +152,12 @@ final class StepCase {
             assertEquals(List.of(), asked, "a plan reads everything at once");
             compare(expect, planned);
             if (planned instanceof Decision.Change shown) {
+                if (!(step instanceof Destructive)) {
+                    assertEquals(
+                            List.of(),
+                            Harmless.unexplained(step, on.name(), shown.ops()),
+                            "make the step Destructive, or say in harmless.yaml why nothing is lost");
+                }
                 var applied = decide(step, stage, on, true, asked);
                 var ops = assertInstanceOf(Decision.Change.class, applied).ops();
                 assertEquals(describe(shown.ops()), describe(ops));

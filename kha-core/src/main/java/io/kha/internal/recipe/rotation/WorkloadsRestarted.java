@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.rotation;
 
+import io.kha.internal.step.Destructive;
+import io.kha.Loss;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Host;
@@ -32,7 +34,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Restarts the workloads of the pods that {@link PodsListed} has listed, as {@code kubectl rollout restart} does. Deletes no pod. */
-record WorkloadsRestarted(Rotation stage, String title) implements Step, Disruptive {
+record WorkloadsRestarted(Rotation stage, String title) implements Destructive, Disruptive {
     private record Workload(String namespace, String kind, String name) {
         static Optional<Workload> of(JsonNode pod) {
             var kind = pod.at("/metadata/ownerReferences/0/kind").asText();
@@ -66,6 +68,25 @@ record WorkloadsRestarted(Rotation stage, String title) implements Step, Disrupt
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         return Set.of(Outage.WORKLOADS_RESTARTED);
+    }
+
+    /** As in a drain, the add-ons in kube-system do not count: they keep only temporary files. */
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        return !fleet.answers(Fleet.API)
+                ? List.of() // then the step restarts nothing
+                : PodsListed.withCredentials(fleet, ApiLists.PODS)
+                        .filter(pod -> pod.at("/spec/volumes").findValue("emptyDir") != null)
+                        .flatMap(pod -> Workload.of(pod).stream())
+                        .filter(each -> !each.namespace().equals("kube-system"))
+                        .map(each -> Loss.of(
+                                Loss.EMPTY_DIR,
+                                Fleet.API.name(),
+                                each.namespace() + "/" + each.kind() + "/" + each.name(),
+                                id(),
+                                "its pods are replaced, which deletes the data in their emptyDir volumes"))
+                        .distinct()
+                        .toList();
     }
 
     @Override

@@ -1,0 +1,107 @@
+package io.kha.internal.step;
+
+import io.kha.Loss;
+import io.kha.internal.util.YamlDocuments;
+import io.kha.step.Step;
+import io.kha.transport.Op;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Destroying is the default: an operation of kha's own steps that can delete or overwrite counts as a loss, unless the resource {@code
+ * harmless.yaml} says why it is none.
+ *
+ * @param steps the ids of the steps for which the reason holds; empty for all
+ * @param ops the operations as {@link #touched} gives them, with {@code *} for any text
+ */
+public record Harmless(String why, List<String> steps, List<String> ops, Pattern pattern) {
+    static final List<Harmless> ALL = List.copyOf(read());
+
+    /** The reason of a step that looks at what it touches, and names a loss whenever there is one. */
+    private static final String NAMED = "named";
+
+    /** What a step's operations on a host may destroy without a reason. Users' steps are not asked for one. */
+    public static List<Loss> unexplained(Step step, String host, List<Op> ops) {
+        var name = step.getClass().getName();
+        if (!name.startsWith("io.kha.internal.") && !name.startsWith("io.kha.k8s.internal.")) {
+            return List.of();
+        }
+        return StepId.behind(step.id()).stream()
+                .flatMap(id -> ops.stream()
+                        .flatMap(op -> touched(op).stream())
+                        .filter(op -> ALL.stream().noneMatch(reason -> reason.covers(step, id, op))))
+                .distinct()
+                .map(op -> Loss.of(
+                        Loss.UNEXPLAINED,
+                        host,
+                        op,
+                        step.id(),
+                        "this can delete or overwrite something, and the step " + step.id()
+                                + " does not say what is lost; check it in the plan's diff"))
+                .toList();
+    }
+
+    private boolean covers(Step step, StepId id, String op) {
+        return (steps.isEmpty() || steps.contains(id.id()))
+                && (step instanceof Destructive || !why.equals(NAMED))
+                && pattern.matcher(op).matches();
+    }
+
+    /** A verb and what it is done to; empty for an operation that can neither delete nor overwrite. */
+    private static Optional<String> touched(Op op) {
+        if (!op.changes() || op instanceof Op.MakeDirectory || op instanceof Op.Unit || op instanceof Op.LoadModule) {
+            return Optional.empty();
+        } else if (op instanceof Op.WriteFile write) {
+            return Optional.of("write " + write.path());
+        } else if (op instanceof Op.Exec exec) {
+            var command = String.join(" ", exec.argv());
+            return Optional.of(
+                    command.startsWith("bash -s ") ? "script " + exec.argv().get(2) : "run " + command);
+        } else if (op instanceof Op.Api api) {
+            var path = api.path().replaceFirst("\\?.*", "");
+            return api.method().equals("POST") && !path.endsWith("/eviction")
+                    ? Optional.empty()
+                    : Optional.of((api.method().matches("PUT|PATCH") ? "patch " : "delete ") + path);
+        } else if (op instanceof Op.Remove remove) {
+            return Optional.of("remove " + remove.path());
+        } else if (op instanceof Op.Sysctl sysctl) {
+            return Optional.of("sysctl " + sysctl.key());
+        } else if (op instanceof Op.RunContainer run) {
+            return Optional.of("container " + run.spec().name());
+        }
+        return Optional.of((op instanceof Op.Install ? "packages " : "images ") + op.describe());
+    }
+
+    private static List<Harmless> read() {
+        try (var in = Objects.requireNonNull(Harmless.class.getResourceAsStream("harmless.yaml"))) {
+            var entries = (List<?>) YamlDocuments.read(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .get(0);
+            return entries.stream().map(entry -> of((Map<?, ?>) entry)).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Harmless of(Map<?, ?> entry) {
+        var ops = texts(entry, "ops");
+        var pattern = ops.stream()
+                .map(op -> Stream.of(op.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
+                .collect(Collectors.joining("|"));
+        return new Harmless(
+                String.valueOf(entry.get("why")), texts(entry, "steps"), ops, Pattern.compile(pattern, Pattern.DOTALL));
+    }
+
+    private static List<String> texts(Map<?, ?> entry, String key) {
+        return entry.get(key) instanceof List<?> list
+                ? list.stream().map(String::valueOf).toList()
+                : List.of();
+    }
+}

@@ -1,0 +1,155 @@
+# Why operations that delete or overwrite lose nothing. An operation of kha's own steps that is not listed here is in the plan's
+# `destroys`, unless its step names a loss. `*` stands for any text. An entry without `steps` holds for all steps.
+
+- why: kha made the file, has its name on it, and can make it again from the definition and the hosts
+  ops: [write /var/lib/kha/*, write /run/kha*, write /etc/kha/*, write */kha-*, write *-kha*, write */kha.conf, write /usr/local/lib/kha/*]
+- why: the note only says that a piece of work has not ended
+  ops: [remove /var/lib/kha/unfinished-*]
+- why: the script or command only reads, waits, or adds something
+  ops: [script await-node, script check-fields, script check-flags, script check-kubelet, script images-arrived, script keep-containerd,
+    script pull-etcd, script pull-image, script pull-images, script request, script snapshot, script snapshot-replay, script restore-write,
+    run firewall-*cmd *--add-*, run ufw allow *, run semanage port -a *, run groupadd *, run useradd *]
+- why: a program starts again, or reads its settings again; pods and data stay
+  ops: [run systemctl reload *, run systemctl restart *, run docker restart kha-etcd, script end-control-plane, script restart-containerd,
+    script restart-pod, script restart-running, script node-moved]
+- why: the container is kha's, and has its data on the host
+  ops: [container kha-*, run docker stop kha-*, run docker rm kha-*]
+
+# The operating system
+- why: the file is kha's own, and the definition no longer asks for it, or the work that needed it has ended
+  steps: [host/claim, host/packages, host/proxy, host/swap, host/updated, system/modules, system/sysctl, system/ports, images/loaded,
+    images/mirrors-used, runtime/access, runtime/access-changed, runtime/docker-proxy, runtime/settings, runtime/settings-used,
+    kubernetes/packages, etcd/guarded, endpoint/absent-proxies, hardening/modes-released, hardening/undone, settings/kubelet-state,
+    charts/helm-removed, upgrade/runtime, upgrade/containerd]
+  ops: [remove /var/lib/kha/reset-begun, remove /var/lib/kha/pinned-images, remove /var/lib/kha/containerd-*, remove /var/lib/kha/settings/*,
+    remove /etc/kha/*, remove /etc/*/kha-*, remove /etc/*-kha*, remove /usr/local/lib/kha/helm]
+- why: only kha's own lines change, or a line that keeps Kubernetes from running; the plan's diff shows them
+  steps: [host/hosts, host/swap, host/selinux, images/mirrors, runtime/ready, runtime/access, runtime/access-changed, runtime/ipc,
+    runtime/settings, runtime/settings-used, upgrade/containerd, upgrade/runtime, binaries/docker-bridge]
+  ops: [write /etc/hosts, write /etc/cloud/templates/hosts.*, write /etc/fstab, write /etc/selinux/config, write /etc/containerd/*,
+    write /etc/docker/daemon.json]
+- why: a setting of the kernel that Kubernetes or the definition needs; no data depends on it
+  steps: [host/sysctl, host/swap, host/selinux, system/sysctl]
+  ops: [sysctl *, script sysctl-back, run swapoff -a, run setenforce 0, run setsebool *]
+- why: the definition gives this file, and the plan's diff shows what it replaces
+  steps: [host/repositories]
+  ops: [write /etc/yum.repos.d/*, write /etc/apt/sources.list.d/*]
+- why: the rule is one that kha added, for a port or a host that the cluster no longer has
+  steps: [host/firewall, host/hosts, leaving/firewall, system/ports]
+  ops: [script distrust, run firewall-*cmd *--remove-*, run ufw delete allow *]
+- why: no container uses the link, and the host is no node
+  steps: [host/claim]
+  ops: [run ip link delete *]
+- why: packages and images are added or replaced by the wanted version; changed files of packages stay
+  ops: [packages *, images *, script images-expected, script update]
+- why: a program, or its unit, is replaced by the version that the definition asks for
+  steps: [kubernetes/files, runtime/programs, etcd/program, etcd/next-program, binaries/programs, binaries/control-plane-set, binaries/node-set,
+    binaries/flanneld-set, upgrade/containerd, upgrade/control-plane, upgrade/kubelet, upgrade/kubelet-flags, snapshot/upgrade,
+    snapshot/rotation, snapshot/restore, backup/snapshot, timer/set, node/files]
+  ops: [write /usr/bin/kube*, write /usr/local/*, write /opt/cni/bin/*, write /opt/kubernetes/bin/*, write /etc/systemd/system/kubelet.service*,
+    remove /opt/kubernetes/bin/*, remove /usr/local/bin/etcd.new, remove /usr/bin/kubelet.next]
+- why: only modes and owners change
+  steps: [hardening/host, hardening/undone, hardening/stacked]
+  ops: [run chmod *, run chown *, script etcd-user]
+
+# Keys and certificates
+- why: the step refuses a host that has other authorities or keys than the cluster's
+  steps: [pki/authorities, pki/service-accounts, pki/linked, binaries/trust, kubeadm/join, restore/keys]
+  ops: [write /etc/kubernetes/pki/*, write /etc/kubernetes/kubelet.conf, run ln -sfn * /etc/kubernetes/pki]
+- why: a certificate, its key or a kubeconfig is replaced by a new one from the cluster's authorities
+  steps: [pki/etcd-client, pki/etcd-members, etcd/renewed, binaries/certificates, binaries/kubeconfigs, binaries/expired, binaries/signed,
+    binaries/control-plane-set, binaries/node-set, kubeadm/expired, kubeadm/renewed, kubelet/certificate, kubelet/expired, settings/kubelet,
+    existing-etcd/files]
+  ops: [write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*.crt, remove /etc/kubernetes/pki/existing-etcd/*, write */pki/kubelet*,
+    remove */pki/kubelet*, script kubeconfig, script renew, script renew-kubelet]
+- why: the step refuses a kubeconfig that has another cluster
+  steps: [kubeadm/kubectl-users]
+  ops: [write */.kube/config]
+- why: a rotation drops a key only after its proof that nothing uses it, and keeps a snapshot with the old keys
+  steps: [stage/begun, stage/cluster-ca, stage/front-proxy-ca, stage/etcd-ca, stage/service-accounts, stage/signing, stage/certificates,
+    stage/tokens, stage/etcd, stage/control-plane, stage/nodes, stage/objects, stage/done, stage/cleared, stage/over]
+  ops: [write /etc/kubernetes/*, remove /etc/kubernetes/pki/*, write /etc/systemd/system/kube*, write */pki/kubelet*,
+    write /var/lib/kubelet/config.yaml, remove /var/lib/kha/rotation*, run rm -rf /var/lib/kha/before-kubeadm, script kubeconfig,
+    script rotate-control-plane, script rotate-etcd, script rotate-kubelet, script rotate-tokens, patch */configmaps/cluster-info,
+    patch */configmaps/extension-apiserver-authentication]
+- why: each Secret is stored again as it is
+  steps: [encryption/rewritten]
+  ops: [script rewrite-secrets]
+
+# etcd and the endpoint
+- why: the member's keys stay; a member is taken out only if the others have a quorum with all its data
+  steps: [etcd/joined, etcd/defragmented, etcd/shrunk, etcd/writable, leaving/etcd, leaving/drained, stacked/dead-members, stacked/flags,
+    kubeadm/join-stacked, restore/quorum]
+  ops: [script etcd-member, script etcd-space, script etcd-defragment, script etcd-flags, script etcd-patches]
+- why: an earlier version of kha wrote these files for the package's unit, which kha's own unit replaces
+  steps: [endpoint/keepalived, endpoint/nginx, endpoint/proxy, settings/former-vip, leaving/vip, etcd/formed, etcd/configured, etcd/joined, etcd/unit]
+  ops: [remove /etc/keepalived/*, remove /etc/nginx/*, remove *-kha.conf, remove */kha-*, write /etc/etcd/etcd.conf]
+- why: a snapshot is added; those that go are the oldest of kha's own, beyond the number that is kept
+  steps: [snapshot/upgrade, snapshot/rotation, snapshot/restore, timer/tried]
+  ops: [script snapshot-keep, script snapshot-now, remove /etc/kha/snapshots/untried]
+
+# Kubernetes on the hosts
+- why: kubeadm's files follow from the definition; what an interrupted run has left is made again
+  steps: [kubeadm/init, kubeadm/join, kubeadm/join-control-plane, kubeadm/join-stacked, node/files, kubelet/driver]
+  ops: [run *kubeadm init *, run *kubeadm join *, script kubeadm-join, script restore-addons, script put-back, write /var/lib/kubelet/*,
+    remove /etc/kubernetes/*, remove /var/lib/kubelet/*, remove /var/lib/kha/*]
+- why: the settings follow from the definition, and a program that fails with them gets its former ones back
+  steps: [settings/addons, settings/address, settings/control-plane, settings/endpoint, settings/files, settings/kubelet,
+    settings/kubelet-certificate, settings/kubelet-state, kubelet/certificate-read, kubeadm/etcd-servers, kubeadm/etcd-servers-stored,
+    stacked/flags, stacked/flags-stored, restore/serving, upgrade/addons, upgrade/control-plane, upgrade/kubelet]
+  ops: [script set-control-plane, script set-dns, script set-endpoint, script set-kube-proxy, script set-kubelet, script set-names,
+    script etcd-servers, script restore-config, script upgrade, script upgrade-addons, script forget-cgroup-driver,
+    write /etc/kubernetes/files/*, write /etc/kubernetes/pki/audit-policy-*, remove /var/lib/kha/settings/*, run env * kubectl * replace *,
+    patch */configmaps/kubeadm-config]
+- why: the units and their settings follow from the definition
+  steps: [binaries/control-plane, binaries/control-plane-set, binaries/node, binaries/node-set, binaries/flanneld, binaries/flanneld-set,
+    binaries/expired, upgrade/kubelet, upgrade/control-plane, restore/serving]
+  ops: [write /etc/systemd/system/*, write /etc/kubernetes/*, write /etc/sysconfig/flanneld, write /var/lib/kubelet/config.yaml]
+- why: the step refuses to change a network that pods use
+  steps: [binaries/flannel-network, binaries/docker-bridge]
+  ops: [run *etcdctl * /coreos.com/network/config *, script docker-bridge]
+- why: only routes to hosts that are no nodes any more are removed
+  steps: [network/bridge, leaving/routes]
+  ops: [run /usr/local/sbin/kha-pod-routes]
+
+# The API
+- why: the object is kha's, or kha changes only the fields that the definition sets
+  steps: [binaries/addons, network/flannel, dns/replicas, dns/settings, dns/spread, adopt/kube-proxy, kube-proxy/endpoint, kube-proxy/settings,
+    cluster-info/endpoint, addons/noted, smoke/application, binaries/labels, nodes/roles, drains/paced, drains/ended, leaving/paced, reset/paced]
+  ops: [patch *]
+- why: the definition has no kube-proxy, and kubeadm made these objects
+  steps: [kube-proxy/absent]
+  ops: [delete */kube-system/*/kube-proxy]
+- why: Helm's record only gets marks that keep objects from being deleted
+  steps: [charts/spared]
+  ops: [patch */secrets/sh.helm.release.*]
+- why: the folder has only kha's copy of Helm
+  steps: [charts/helm]
+  ops: [run rm -rf /usr/local/lib/kha*]
+
+# These steps look at what they touch, and name a loss whenever there is one. That counts only for a step that is `Destructive`.
+- why: named
+  steps: [leaving/drained, reset/drained, runtime/docker-proxy, settings/kubelet-state, upgrade/containerd, upgrade/host, upgrade/kubelet, upgrade/runtime]
+  ops: [script drain, script uncordon, script leave-docker, script reboot-if-needed]
+- why: named
+  steps: [leaving/nodes, reset/nodes, restore/nodes, upgrade/dead-nodes, nodes/marks]
+  ops: [delete /api/v1/nodes/*, patch /api/v1/nodes/*]
+- why: named
+  steps: [leaving/reset, reset/host, destroy/cluster]
+  ops: [script reset, write /etc/*, remove *]
+- why: named
+  steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
+  ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,
+    remove /etc/kha/etcd.env, remove /var/lib/kha/etcd-formed]
+- why: named
+  steps: [timer/set]
+  ops: [run systemctl * kha-snapshot.*, remove /etc/systemd/system/kha-snapshot.*, remove /etc/kha/snapshot-folders, run rm -rf --one-file-system *]
+- why: named
+  steps: [host/files, settings/files, settings/dropped-files]
+  ops: [write *, remove *, run rm -rf /etc/kubernetes/files/*]
+- why: named
+  steps: [manifests, network/manifest, cloud/controller, addons/objects-removed, stage/pods]
+  ops: [patch *, delete *]
+- why: named
+  steps: [chart, charts/removed]
+  ops: [script helm, script helm-objects]
