@@ -33,6 +33,13 @@ class ReleasedClusterTest extends OnTheLab {
         assertEquals(0, new ProcessBuilder(argv).inheritIO().start().waitFor());
     }
 
+    /** The programs of each host with their process ids. */
+    static List<String> processes(OnTheLab test) {
+        return test.cluster.hosts().stream()
+                .map(host -> test.script.ssh(host.name(), PROCESSES))
+                .toList();
+    }
+
     private List<String> onAllHosts(String command) {
         return cluster.hosts().stream()
                 .map(host -> script.ssh(host.name(), command))
@@ -47,7 +54,7 @@ class ReleasedClusterTest extends OnTheLab {
         released("BackUp", file("backup").toString());
         persistently("create", "configmap", "after", "--from-literal=a=b");
 
-        var processes = onAllHosts(PROCESSES);
+        var processes = processes(this);
         try (var load = Load.onApi(cluster, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"))) {
             System.out.print(kha.plan(cluster).diff());
             become(cluster);
@@ -55,7 +62,7 @@ class ReleasedClusterTest extends OnTheLab {
             System.out.println("    " + load);
             assertEquals(0, load.failures(), load::toString);
         }
-        assertEquals(processes, onAllHosts(PROCESSES));
+        assertEquals(processes, processes(this));
         var identity = kha.plan(cluster).identity().orElseThrow();
         assertEquals(
                 Set.of(identity),
