@@ -62,7 +62,8 @@ class MistakesOnHostsTest extends OnTheLab {
     static Cluster withBusybox(Lab lab) {
         var busybox = Path.of(lab.get("LAB_IMAGES"), "busybox.tar");
         return lab.cluster()
-                .with(c -> c.images(i -> i.archives(Lists.with(i.archives(), busybox).toArray(Path[]::new))));
+                .with(c -> c.images(
+                        i -> i.archives(Lists.with(i.archives(), busybox).toArray(Path[]::new))));
     }
 
     private static ConfigFile keys(String word) {
@@ -116,11 +117,20 @@ class MistakesOnHostsTest extends OnTheLab {
         var basics = Manifests.of("basics", STORE.resolve("manifests"));
         var chart = Chart.of("store", STORE.resolve("chart")).namespace("store");
         become(with(basics, chart));
-        var claims = new String[] {"-n", "store", "get", "pvc", "-o", "jsonpath={range .items[*]}{.metadata.uid} {.status.phase} {.metadata.deletionTimestamp};{end}"};
+        var claims = new String[] {
+            "-n",
+            "store",
+            "get",
+            "pvc",
+            "-o",
+            "jsonpath={range .items[*]}{.metadata.uid} {.status.phase} {.metadata.deletionTimestamp};{end}"
+        };
         var bound = persistently(claims);
         assertEquals(3, bound.split("Bound", -1).length, bound);
 
-        var earlier = Plan.read(with(basics, chart.values("{colour: red}")), shown(with(basics, chart.values("{colour: red}"))).toJson());
+        var earlier = Plan.read(
+                with(basics, chart.values("{colour: red}")),
+                shown(with(basics, chart.values("{colour: red}"))).toJson());
         assertEquals(List.of(), lost(earlier));
         kha.apply(earlier).orThrow();
         become(with(basics, chart.values("{colour: blue}")));
@@ -166,7 +176,8 @@ class MistakesOnHostsTest extends OnTheLab {
     @Order(3)
     void aWorkerWhoseLineIsDeletedKeepsItsPods() {
         assertEquals("here", page());
-        var plan = shown(base.with(c -> c.workers(List.of(cluster.host("worker-1"))).pools(List.of())));
+        var plan = shown(
+                base.with(c -> c.workers(List.of(cluster.host("worker-1"))).pools(List.of())));
         if (plan.errors().isEmpty()) {
             kha.apply(plan, Progress.console()).orThrow();
         }
@@ -191,15 +202,15 @@ class MistakesOnHostsTest extends OnTheLab {
         assertTrue(!otherKey.errors().isEmpty() || otherKey.isDestructive(), otherKey::diff);
         says(otherKey.summary(), KEYS);
         says(shown(base.with(c -> c.system(cluster.system()))).errors(), KEYS);
-        var moved = base.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("root-dir", "/srv/kubelet"))));
+        var moved = base.with(
+                c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("root-dir", "/srv/kubelet"))));
         says(shown(moved).errors(), "root-dir");
     }
 
     @Test
     @Order(6)
     void aLostDefinitionComesBack() {
-        var found = Definition.toYaml(
-                kha.adopt(cluster.masters().get(1)), secret -> Map.of("secret", "keys"));
+        var found = Definition.toYaml(kha.adopt(cluster.masters().get(1)), secret -> Map.of("secret", "keys"));
         System.out.print(found);
         assertFalse(found.contains("aescbc"), found);
         var keys = ((io.kha.transport.Content.Hidden) keys("first").content()).secret();

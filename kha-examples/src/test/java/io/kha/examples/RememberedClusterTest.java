@@ -9,7 +9,6 @@ import io.kha.Loss;
 import io.kha.Progress;
 import io.kha.internal.util.Lists;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +63,8 @@ class RememberedClusterTest extends OnTheLab {
         assertEquals(1, kha.history(defined).size());
 
         Files.delete(definition);
-        Files.writeString(definition, Definition.toYaml(kha.adopt(cluster.masters().get(0))));
+        Files.writeString(
+                definition, Definition.toYaml(kha.adopt(cluster.masters().get(0))));
         System.out.print(Files.readString(definition));
         var again = kha.plan(Definition.read(definition));
         System.out.print(again.summary());

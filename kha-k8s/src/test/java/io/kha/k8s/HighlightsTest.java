@@ -118,7 +118,7 @@ class HighlightsTest {
         begins(plan, """
                 Changed:  kubernetes 1.35.8 -> 1.36.4
                 Effects:  drains 5 nodes, one at a time
-                          restarts 3 apiservers, one at a time; the API stays
+                          restarts 3 apiservers, one at a time; the API stays available
                           restarts kube-scheduler, kube-controller-manager on 3 hosts, one at a time
                           replaces the pods of kube-proxy, CoreDNS, by a rolling update
                 """);
@@ -136,7 +136,7 @@ class HighlightsTest {
     void aNewWorker() throws IOException {
         begins(plan(BUILT.replace("10.0.0.22", "10.0.0.22, 10.0.0.23")), """
                 Changed:  + worker 10.0.0.23
-                Effects:  no drain, no reboot; all programs run on
+                Effects:  no drain, no reboot; all programs keep running
                 """);
     }
 
@@ -156,7 +156,7 @@ class HighlightsTest {
         begins(plan(BUILT + FLAG), """
                 Changed:  apiserver: + event-ttl=2h
                 Drifted:  10.0.0.21: net.ipv4.ip_forward is not 1
-                Effects:  restarts 3 apiservers, one at a time; the API stays
+                Effects:  restarts 3 apiservers, one at a time; the API stays available
                 """);
     }
 
@@ -164,16 +164,16 @@ class HighlightsTest {
     void aFieldOfTheKubelets() throws IOException {
         begins(plan(BUILT + "kubeadm: {kubelet: {maxPods: 60}}"), """
                 Changed:  kubeadm kubelet: + maxPods=60
-                Effects:  restarts the kubelet on 5 nodes, one at a time; pods run on
+                Effects:  restarts the kubelet on 5 nodes, one at a time; pods keep running
                 """);
     }
 
     @Test
     void aLostLine() throws IOException {
         begins(plan(BUILT.replaceFirst("system:.*", "")), """
-                Changed:  system sysctl: - vm.max_map_count=262144 (its default holds)
+                Changed:  system sysctl: - vm.max_map_count=262144 (back to its default)
                           system ports: - 8443/tcp
-                Effects:  no drain, no reboot; all programs run on
+                Effects:  gives kernel settings their earlier values on 5 hosts
                 """);
     }
 
@@ -182,7 +182,7 @@ class HighlightsTest {
         begins(plan(BUILT + "maintenance: {hostUpdate: 2026-12}"), """
                 Changed:  maintenance: + hostUpdate=2026-12
                 Effects:  drains 5 nodes, one at a time
-                          updates the packages of 5 hosts and reboots if needed, one at a time; the API stays
+                          updates the packages of 5 hosts and reboots if needed, one at a time; the API stays available
                 """);
     }
 
@@ -219,11 +219,11 @@ class HighlightsTest {
         apply(BUILT + FLAG);
         apply(BUILT + FLAG + "dns: {replicas: 3}");
         begins(plan(BUILT), """
-                Changed:  dns: - replicas=3 (its default holds)
-                          apiserver: - event-ttl=2h (its default holds)
-                Reverts:  apply 3 (..), which made: dns: + replicas=3
-                          apply 2 (..), which made: apiserver: + event-ttl=2h
-                Effects:  restarts 3 apiservers, one at a time; the API stays
+                Changed:  dns: - replicas=3 (back to its default)
+                          apiserver: - event-ttl=2h (back to its default)
+                Reverts:  this undoes revision 3 (..): it had dns: + replicas=3
+                          this undoes revision 2 (..): it had apiserver: + event-ttl=2h
+                Effects:  restarts 3 apiservers, one at a time; the API stays available
                           changes the workloads kube-system/coredns; pods are replaced if their template changes
                 """);
     }
@@ -233,10 +233,10 @@ class HighlightsTest {
         fleet.host("ip-10-0-0-12").stop("kha-keepalived.service");
         fleet.host("ip-10-0-0-22").delete("/etc/sysctl.d/90-kha.conf");
         begins(plan(BUILT), """
-                History:  the definition is that of apply 1 (..)
+                History:  the definition is unchanged since revision 1 (..)
                 Drifted:  10.0.0.22: settings are missing, or not set at each boot (host/sysctl)
                           10.0.0.12: kha-keepalived does not run
-                Effects:  no drain, no reboot; all programs run on
+                Effects:  no drain, no reboot; all programs keep running
                 """);
     }
 
@@ -250,14 +250,14 @@ class HighlightsTest {
         assertTrue(kha.apply(plan(text)) instanceof Outcome.Failed);
         begins(plan(text), """
                 Changed:  system sysctl vm.max_map_count 262144 -> 524288
-                History:  apply 2 (..) has not ended; this plan also has what that left to do
-                Effects:  no drain, no reboot; all programs run on
+                History:  revision 2 (..) has not ended; this plan also has what that left to do
+                Effects:  no drain, no reboot; all programs keep running
                 """);
         begins(plan(BUILT), """
-                History:  apply 2 (..) has not ended; this plan also has what that left to do
-                          the definition is that of apply 1 (..)
+                History:  revision 2 (..) has not ended; this plan also has what that left to do
+                          the definition is unchanged since revision 1 (..)
                 Due:      4 hosts: vm.max_map_count is 524288, not 262144 (system/sysctl)
-                Effects:  no drain, no reboot; all programs run on
+                Effects:  no drain, no reboot; all programs keep running
                 """);
     }
 
@@ -270,14 +270,14 @@ class HighlightsTest {
                           + worker 10.0.0.23
                 History:  no apply is recorded yet, so kha compares with the hosts alone
                 Effects:  drains 5 nodes, one at a time
-                          restarts 3 apiservers, one at a time; the API stays
+                          restarts 3 apiservers, one at a time; the API stays available
                           restarts kube-scheduler, kube-controller-manager on 3 hosts, one at a time
                           replaces the pods of kube-proxy, CoreDNS, by a rolling update
                 """);
         begins(plan(BUILT + FLAG), """
                 History:  no apply is recorded yet, so kha compares with the hosts alone
                 Due:      3 hosts: changes of apiserver (--event-ttl) (settings/control-plane)
-                Effects:  restarts 3 apiservers, one at a time; the API stays
+                Effects:  restarts 3 apiservers, one at a time; the API stays available
                 """);
     }
 
@@ -289,7 +289,7 @@ class HighlightsTest {
                 Purpose:  builds a new cluster of Kubernetes 1.35.8, with containerd
                           3 masters, 2 workers, an external etcd of 3 members
                           the API at 10.0.0.10:8443; the pods' network 10.244.0.0/16 (bridge)
-                Effects:  no drain, no reboot; all programs run on
+                Effects:  no drain, no reboot; all programs keep running
                 """);
         }
     }
@@ -310,9 +310,9 @@ class HighlightsTest {
         begins(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA), """
                 Purpose:  rotates keys, stage 1 of 3: makes new keys, which are trusted beside the old
                 Effects:  this plan restarts every Deployment, StatefulSet and DaemonSet whose pods have a token
-                          restarts 3 apiservers, one at a time; the API stays
+                          restarts 3 apiservers, one at a time; the API stays available
                           restarts kube-controller-manager, kube-scheduler on 3 hosts, one at a time
-                          restarts the kubelet on 5 nodes, one at a time; pods run on
+                          restarts the kubelet on 5 nodes, one at a time; pods keep running
                           changes the workloads kube-system/kube-proxy, kube-system/coredns; pods are replaced if their template changes
                 """);
         var backup = Backup.at(folder.resolve("backup"));
@@ -331,7 +331,7 @@ class HighlightsTest {
                 Changed:  dns: + replicas=3
                           apiserver: + event-ttl=2h
                           system ports: - 8443/tcp; system ports: + 9000/tcp; system ports: + 9001/tcp; and 98 more: system.ports
-                Effects:  restarts 3 apiservers, one at a time; the API stays
+                Effects:  restarts 3 apiservers, one at a time; the API stays available
                           changes the workloads kube-system/coredns; pods are replaced if their template changes
                 """);
         assertTrue(plan.diff().contains("system ports: + 9099/tcp\n"), plan::diff);

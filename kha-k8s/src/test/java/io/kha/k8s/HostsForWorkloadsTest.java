@@ -226,6 +226,7 @@ class HostsForWorkloadsTest {
                         c -> c.pools(POOL.system(s -> s.services("firewalld").ports("443/tcp")))));
         says(trusted, MASTER.address(), SECOND.address(), cluster.network().podSubnet());
         says(on(FIRST).text("/etc/firewalld/zones/public.xml"), "443");
+        says(plan(s -> s.services("firewalld")).summary(), "closes the port 443/tcp in the firewall of ");
     }
 
     private Plan plan(UnaryOperator<OperatingSystem> system) {

@@ -1,8 +1,9 @@
 package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.kha.Loss;
+
 import io.kha.Cluster;
+import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.fixtures.Fleets;
 import java.io.IOException;

@@ -107,7 +107,7 @@ public final class Edits {
             add(place, was, is, parent.before("+ " + key + (is.equals(HIDDEN) ? "" : "=" + is)));
         } else if (after.isMissingNode()) {
             var lost = (was.equals(HIDDEN) ? "" : "=" + was)
-                    + (parent.path().endsWith(".labels") ? "" : " (its default holds)");
+                    + (parent.path().endsWith(".labels") ? "" : " (back to its default)");
             add(place, was, is, parent.before("- " + key + lost));
         } else {
             var hidden = was.equals(HIDDEN) || is.equals(HIDDEN);

@@ -1,15 +1,15 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.document.StepLosses;
-import io.kha.internal.step.Harmless;
-import io.kha.Loss;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.step.Harmless;
 import io.kha.internal.step.StepSeries;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;

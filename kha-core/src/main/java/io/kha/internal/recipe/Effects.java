@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.system.SystemPorts;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.Destructive;
@@ -114,6 +115,10 @@ final class Effects {
 
     private Stream<Act> acts(Op op, Host host) {
         if (op instanceof Op.Exec exec) {
+            var closed = SystemPorts.closedBy(exec);
+            if (closed.isPresent()) {
+                return Stream.of(new Act("close", closed.get()));
+            }
             return HostScript.effect(exec).stream().flatMap(line -> {
                 var words = List.of(line.split(" ", -1));
                 return (words.size() == 1 ? Stream.of("") : words.stream().skip(1))
@@ -182,7 +187,9 @@ final class Effects {
                     onHosts ? where(first) : List.of(),
                     text(first, Lists.few(objects)) + (onHosts ? pace(first) : "") + remark(first)));
         }
-        return all.isEmpty() ? List.of(effect("none", List.of(), "no drain, no reboot; all programs run on")) : all;
+        return all.isEmpty()
+                ? List.of(effect("none", List.of(), "no drain, no reboot; all programs keep running"))
+                : all;
     }
 
     /** The hosts of an act, without those on which a graver one hides it. */
@@ -208,6 +215,8 @@ final class Effects {
             case "drain" -> "drains " + hosts.counted(where, "node");
             case "wipe" -> "wipes " + hosts.counted(where, "host");
             case "reboot" -> "updates the packages of " + hosts.counted(where, "host") + " and reboots if needed";
+            case "close" -> "closes the port " + objects + " in the firewall of " + hosts.counted(where, "host");
+            case "sysctl-back" -> "gives kernel settings their earlier values on " + hosts.counted(where, "host");
             case "roll" -> "replaces the pods of " + objects + ", by a rolling update";
             case "apply" -> "changes the workloads " + objects + "; pods are replaced if their template changes";
             case "delete" -> "deletes the workloads " + objects;
@@ -234,11 +243,11 @@ final class Effects {
 
     private String remark(Act act) {
         var away = !Collections.disjoint(outages, EnumSet.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
-        var stays = !away && atOnce.getOrDefault(act, 1) == 1 ? "; the API stays" : "";
+        var stays = !away && atOnce.getOrDefault(act, 1) == 1 ? "; the API stays available" : "";
         return switch (act.verb().equals("restart") ? act.object() : act.verb()) {
-            case "reboot" -> away ? "" : "; the API stays";
+            case "reboot" -> away ? "" : "; the API stays available";
             case APISERVER, "etcd" -> stays;
-            case "kubelet", "containerd" -> "; pods run on";
+            case "kubelet", "containerd" -> "; pods keep running";
             case "keepalived" -> "; the VIP may move";
             case "nginx" -> "; clients of the API connect again";
             case "docker" -> "; its containers may restart";

@@ -63,12 +63,13 @@ public final class Highlights {
         all.addAll(unfinished);
         if (edits.isEmpty()) {
             var secrets = form.needs().isEmpty() ? "" : "; its secrets and programs are not compared";
-            all.add(said("unchanged", "the definition is that of " + named(last) + secrets));
+            all.add(said("unchanged", "the definition is unchanged since " + named(last) + secrets));
         }
         if (!unfinished.isEmpty()) {
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
         } else if (!last.kha().equals(version)) {
-            all.add(said("kha", "that apply was made by kha " + last.kha() + "; this version may want other files"));
+            all.add(said(
+                    "kha", "that revision was applied by kha " + last.kha() + "; this version may want other files"));
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
         } else {
             all.addAll(edits.isEmpty() ? drift.withoutEdits() : drift.beside(edits));
@@ -106,7 +107,7 @@ public final class Highlights {
                     .map(Highlight::toString)
                     .toList();
             if (!texts.isEmpty()) {
-                var text = named(ended.get(at)) + ", which made: " + Lists.few(texts);
+                var text = "this undoes " + named(ended.get(at)) + ": it had " + Lists.few(texts);
                 found.add(Highlight.of(
                         Highlight.REVERT, String.valueOf(ended.get(at).number()), "", "", List.of(), text));
             }
@@ -142,8 +143,8 @@ public final class Highlights {
     }
 
     private static String named(History.Entry entry) {
-        return "apply " + entry.number() + " (" + Instant.parse(entry.began()).truncatedTo(ChronoUnit.SECONDS) + ", by "
-                + entry.author() + ")";
+        return "revision " + entry.number() + " ("
+                + Instant.parse(entry.began()).truncatedTo(ChronoUnit.SECONDS) + ", by " + entry.author() + ")";
     }
 
     private static Highlight said(String subject, String text) {

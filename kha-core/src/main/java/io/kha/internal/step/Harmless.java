@@ -35,9 +35,8 @@ public record Harmless(String why, List<String> steps, List<String> ops, Pattern
             return List.of();
         }
         return StepId.behind(step.id()).stream()
-                .flatMap(id -> ops.stream()
-                        .flatMap(op -> touched(op).stream())
-                        .filter(op -> ALL.stream().noneMatch(reason -> reason.covers(step, id, op))))
+                .flatMap(id -> ops.stream().flatMap(op -> touched(op).stream()).filter(op -> ALL.stream()
+                        .noneMatch(reason -> reason.covers(step, id, op))))
                 .distinct()
                 .map(op -> Loss.of(
                         Loss.UNEXPLAINED,

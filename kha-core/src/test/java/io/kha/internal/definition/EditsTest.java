@@ -22,7 +22,7 @@ class EditsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {novel: {depth: 1}}                    | {novel: {depth: 2}}                      | novel depth 1 -> 2
-            {novel: {depth: 1}}                    | {}                                       | novel: - depth=1 (its default holds)
+            {novel: {depth: 1}}                    | {}                                       | novel: - depth=1 (back to its default)
             {}                                     | {hardening: {cis: {}}}                   | hardening: + cis={}
             {endpoint: nodeProxy}                  | {endpoint: {vip: 10.0.0.1}}              | endpoint nodeProxy -> {vip:10.0.0.1}
             {workers: [a]}                         | {workers: [{address: b, name: w2}]}      | - worker a; + worker w2 b
@@ -33,7 +33,7 @@ class EditsTest {
             {a: {text: "x\\ny"}}                   | {a: {text: "x\\nz"}}                     | a text: changed
             {a: x}                                 | {a: "\\e[2J"}                            | a x -> \\u001b[2J
             {a: {}}                                | {a: {password: hunter2}}                 | a: + password=******
-            {a: [{name: DB_TOKEN, value: hunter2}]} | {a: [{name: DB_TOKEN}]}                 | a DB_TOKEN: - value=****** (its default holds)
+            {a: [{name: DB_TOKEN, value: hunter2}]} | {a: [{name: DB_TOKEN}]}                 | a DB_TOKEN: - value=****** (back to its default)
             """)
     void words(String before, String after, String said) {
         assertEquals(

@@ -2,13 +2,13 @@ package io.kha.internal.recipe;
 
 import static org.junit.jupiter.api.Assertions.*;
 
-import io.kha.internal.step.Destructive;
-import io.kha.internal.step.Harmless;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.engine.Stage;
+import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Harmless;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;

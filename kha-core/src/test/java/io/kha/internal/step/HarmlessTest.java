@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.fixtures.UsersStep;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Kha;
 import io.kha.Loss;
 import io.kha.Plan;
+import io.kha.fixtures.UsersStep;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.step.Decision;
@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 /** A step of kha's that can delete or overwrite, and says nothing, makes a plan destructive. Steps' cases and recorded plans fail for that. */
 class HarmlessTest {
     private static final Op REMOVE = new Op.Remove("/etc/motd");
-    private static final Cluster CLUSTER = Cluster.of(
-            "prod", c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
+    private static final Cluster CLUSTER =
+            Cluster.of("prod", c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
 
     private static class Silent extends FixedReadsStep {
         private final List<Op> ops;

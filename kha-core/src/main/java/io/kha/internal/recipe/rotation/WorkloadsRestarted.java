@@ -1,23 +1,22 @@
 package io.kha.internal.recipe.rotation;
 
-import io.kha.internal.step.Destructive;
-import io.kha.Loss;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.Rotation;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.step.Destructive;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;

@@ -22,8 +22,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +43,15 @@ public final class SystemPorts extends NamedStep {
     private static final Pattern DEFAULT_ZONE = Pattern.compile("(?m)^DefaultZone=(\\S+)");
     private static final Pattern PORT =
             Pattern.compile("(?m)^.*/(.+)\\.xml:\\s*<port (?=.*\\bport=\"([^\"]+))(?=.*\\bprotocol=\"(\\w+))");
+
+    private static final Pattern CLOSING = Pattern.compile("(?:ufw delete allow |firewall-cmd .*--remove-port=)(\\S+)");
+
+    /** The port that a command of this step closes. */
+    public static Optional<String> closedBy(Op.Exec exec) {
+        return Optional.of(CLOSING.matcher(String.join(" ", exec.argv())))
+                .filter(Matcher::matches)
+                .map(found -> found.group(1));
+    }
 
     /** A port in one of the two firewalls. */
     private record Rule(boolean ufw, PortRange port) {

@@ -49,7 +49,7 @@ public final class RetriedRequests implements Reach {
 
     /**
      * Finds an apiserver that has its etcd. One without lets each request wait for a minute; if it has started so, it has not read the
-     * roles, and forbids everything, even the path that is open to all. Other failed checks leave an apiserver of use.
+     * roles, and forbids everything, even the paths that are open to all. Other failed checks leave an apiserver of use.
      *
      * @return whether the first that was asked had none
      * @throws TransportException if none has answered so after some seconds
@@ -58,7 +58,10 @@ public final class RetriedRequests implements Reach {
         var end = System.nanoTime() + pause.multipliedBy(2L * TRIES).toNanos();
         for (int i = 1; ; i++) {
             var health = reach.ask(Request.get("/healthz"));
-            if (health.status() != 403 && !health.body().contains("[-]etcd ")) {
+            // A gateway in front of a caller's client may forbid the first path, but not the second.
+            var noRoles =
+                    health.status() == 403 && reach.ask(Request.get("/version")).status() == 403;
+            if (!noRoles && !health.body().contains("[-]etcd ")) {
                 return i > 1;
             }
             if (i == TRIES || (i > 1 && !pause.isZero() && System.nanoTime() - end > 0)) {

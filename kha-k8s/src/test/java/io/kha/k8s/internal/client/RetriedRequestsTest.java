@@ -91,7 +91,7 @@ class RetriedRequestsTest {
     void anApiserverThatForbidsEvenItsHealthIsOutOfReach_andIsNotAskedForMore() throws Exception {
         var api = new ApiConnection(new RetriedRequests(new Scripted(), Duration.ZERO));
         var nodes = new Read.Api("/api/v1/nodes");
-        statuses.addAll(Collections.nCopies(12, 403));
+        statuses.addAll(Collections.nCopies(18, 403));
         var batch = Batch.reading(List.of(nodes, new Read.Api("/api/v1/services")));
         var trouble = assertThrows(TransportException.class, () -> api.execute(batch, Watch.NONE));
         assertEquals(TransportException.Kind.UNREACHABLE, trouble.kind());
@@ -100,6 +100,10 @@ class RetriedRequestsTest {
         statuses.addAll(List.of(403, 403, 403, 403, 403, 403, 200));
         var denied = api.execute(Batch.reading(List.of(nodes)), Watch.NONE);
         assertEquals(new ApiAnswer(403, ""), denied.answers().get(nodes), "a healthy apiserver means it");
+
+        statuses.addAll(List.of(403, 200));
+        assertFalse(
+                new RetriedRequests(new Scripted(), Duration.ZERO).awaitEtcd(), "a gateway forbids only its health");
     }
 
     @Test
