@@ -31,7 +31,10 @@
 - why: a setting of the kernel that Kubernetes or the definition needs; no data depends on it
   steps: [host/sysctl, host/swap, host/selinux, system/sysctl]
   ops: [sysctl *, script sysctl-back, run swapoff -a, run setenforce 0, run setsebool *]
-- why: the definition gives this file, and the plan's diff shows what it replaces
+- why: a drop-in that kha has taken over is given back, and settings/dropped-files names any other that goes
+  steps: [runtime/settings, runtime/settings-used]
+  ops: [remove /etc/containerd/*, remove /var/lib/kha/originals*]
+- why: host/originals has kept a copy of the host's own file, and the plan's diff shows what is replaced
   steps: [host/repositories]
   ops: [write /etc/yum.repos.d/*, write /etc/apt/sources.list.d/*]
 - why: the rule is one that kha added, for a port or a host that the cluster no longer has
@@ -85,8 +88,8 @@
   steps: [endpoint/keepalived, endpoint/nginx, endpoint/proxy, settings/former-vip, leaving/vip, etcd/formed, etcd/configured, etcd/joined, etcd/unit]
   ops: [remove /etc/keepalived/*, remove /etc/nginx/*, remove *-kha.conf, remove */kha-*, write /etc/etcd/etcd.conf]
 - why: a snapshot is added; those that go are the oldest of kha's own, beyond the number that is kept
-  steps: [snapshot/upgrade, snapshot/rotation, snapshot/restore, timer/tried]
-  ops: [script snapshot-keep, script snapshot-now, remove /etc/kha/snapshots/untried]
+  steps: [snapshot/upgrade, snapshot/rotation, snapshot/restore]
+  ops: [script snapshot-keep]
 
 # Kubernetes on the hosts
 - why: kubeadm's files follow from the definition; what an interrupted run has left is made again
@@ -136,17 +139,18 @@
   ops: [delete /api/v1/nodes/*, patch /api/v1/nodes/*]
 - why: named
   steps: [leaving/reset, reset/host, destroy/cluster]
-  ops: [script reset, write /etc/*, remove *]
+  ops: [script reset, write *, remove *, run rm -rf /var/lib/kha/*]
 - why: named
   steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
   ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,
     remove /etc/kha/etcd.env, remove /var/lib/kha/etcd-formed]
 - why: named
-  steps: [timer/set]
-  ops: [run systemctl * kha-snapshot.*, remove /etc/systemd/system/kha-snapshot.*, remove /etc/kha/snapshot-folders, run rm -rf --one-file-system *]
+  steps: [timer/set, timer/tried]
+  ops: [script snapshot-now, remove /etc/kha/snapshots/untried, run systemctl * kha-snapshot.*,
+    remove /etc/systemd/system/kha-snapshot.*, remove /etc/kha/snapshot-folders, run rm -rf --one-file-system *]
 - why: named
-  steps: [host/files, settings/files, settings/dropped-files]
-  ops: [write *, remove *, run rm -rf /etc/kubernetes/files/*]
+  steps: [host/files, settings/dropped-files, settings/control-plane, binaries/control-plane-set, binaries/node-set]
+  ops: [write *, remove *, run rm -rf /etc/kubernetes/files/*, run rm -rf /var/lib/kha/settings/*, script set-control-plane-files]
 - why: named
   steps: [manifests, network/manifest, cloud/controller, addons/objects-removed, stage/pods]
   ops: [patch *, delete *]
