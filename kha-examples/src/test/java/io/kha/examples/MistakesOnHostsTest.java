@@ -18,10 +18,10 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Pool;
-import io.kha.Problem;
 import io.kha.Progress;
 import io.kha.Secret;
 import io.kha.internal.util.Lists;
+import io.kha.transport.Content;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -213,7 +213,7 @@ class MistakesOnHostsTest extends OnTheLab {
         var found = Definition.toYaml(kha.adopt(cluster.masters().get(1)), secret -> Map.of("secret", "keys"));
         System.out.print(found);
         assertFalse(found.contains("aescbc"), found);
-        var keys = ((io.kha.transport.Content.Hidden) keys("first").content()).secret();
+        var keys = ((Content.Hidden) keys("first").content()).secret();
         var plan = shown(Definition.parse(found, name -> keys));
         assertTrue(plan.isUpToDate(), plan::diff);
     }
@@ -229,7 +229,7 @@ class MistakesOnHostsTest extends OnTheLab {
         var plan = shown(base);
         var took = Duration.ofNanos(System.nanoTime() - begun);
         System.out.println("    planned in " + took.toSeconds() + " s");
-        assertEquals(1, Problem.merged(plan.errors()).size(), plan::summary);
+        says(plan, "cannot be applied: 1 problem");
         assertTrue(took.toSeconds() <= 30, took::toString);
     }
 }
