@@ -126,9 +126,12 @@
 - why: Helm's record only gets marks that keep objects from being deleted
   steps: [charts/spared]
   ops: [patch */secrets/sh.helm.release.*]
-- why: the folder has only kha's copy of Helm
-  steps: [charts/helm]
-  ops: [run rm -rf /usr/local/lib/kha*]
+- why: these are only kha's copies of a chart, its values and its rendering
+  steps: [charts/helm, charts/rendered, chart-rendered, chart]
+  ops: [run rm -rf /run/kha/charts, script helm-render, remove /run/kha/rendered/*]
+- why: objects that a chart of the definition gives only get marks that keep them from being deleted
+  steps: [charts/objects-moved]
+  ops: [script helm-objects]
 
 # These steps look at what they touch, and name a loss whenever there is one. That counts only for a step that is `Destructive`.
 - why: named
