@@ -3,6 +3,7 @@ package io.kha.examples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addon;
@@ -12,6 +13,7 @@ import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Definition;
 import io.kha.Kha;
+import io.kha.KhaException;
 import io.kha.Kubeadm;
 import io.kha.Loss;
 import io.kha.Manifests;
@@ -30,6 +32,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -67,14 +70,18 @@ class MistakesOnHostsTest extends OnTheLab {
     }
 
     private static ConfigFile keys(String word) {
+        return keys(word, "[secrets]");
+    }
+
+    private static ConfigFile keys(String word, String resources) {
         var key = Base64.getEncoder().encodeToString("%-32s".formatted(word).getBytes(StandardCharsets.UTF_8));
         return ConfigFile.secret(Secret.of("""
                 apiVersion: apiserver.config.k8s.io/v1
                 kind: EncryptionConfiguration
                 resources:
-                  - resources: [secrets]
+                  - resources: %s
                     providers: [{aescbc: {keys: [{name: key, secret: %s}]}}, {identity: {}}]
-                """.formatted(key)));
+                """.formatted(resources, key)));
     }
 
     private Cluster with(Addon... addons) {
@@ -117,42 +124,46 @@ class MistakesOnHostsTest extends OnTheLab {
         var basics = Manifests.of("basics", STORE.resolve("manifests"));
         var chart = Chart.of("store", STORE.resolve("chart")).namespace("store");
         become(with(basics, chart));
-        var claims = new String[] {
-            "-n",
-            "store",
-            "get",
-            "pvc",
-            "-o",
-            "jsonpath={range .items[*]}{.metadata.uid} {.status.phase} {.metadata.deletionTimestamp};{end}"
-        };
-        var bound = persistently(claims);
-        assertEquals(3, bound.split("Bound", -1).length, bound);
+        var bound = claims();
+        assertEquals(List.of("books-ledger-0 Bound", "uploads Bound"), bound);
+        var ledger = persistently("-n", "store", "get", "statefulset/ledger", "-o", "jsonpath={.metadata.uid}");
 
-        var earlier = Plan.read(
-                with(basics, chart.values("{colour: red}")),
-                shown(with(basics, chart.values("{colour: red}"))).toJson());
+        var red = with(basics, chart.values("{colour: red}"));
+        var earlier = Plan.read(red, shown(red).toJson());
         assertEquals(List.of(), lost(earlier));
         kha.apply(earlier).orThrow();
         become(with(basics, chart.values("{colour: blue}")));
-        System.out.println(assertInstanceOf(Outcome.Failed.class, kha.apply(earlier)));
+        says(assertInstanceOf(Outcome.Failed.class, kha.apply(earlier)), "has changed since the plan was saved");
 
         Files.createDirectory(half.resolve("templates"));
         for (var name : List.of("Chart.yaml", "templates/uploads.yaml")) {
             Files.copy(STORE.resolve("chart").resolve(name), half.resolve(name));
         }
         var halfCheckedOut = with(basics, Chart.of("store", half).namespace("store"));
-        var plan = shown(halfCheckedOut);
-        if (!plan.isDestructive()) { // a chart that no master has yet is rendered by the apply
-            System.out.println(assertInstanceOf(Outcome.Failed.class, kha.apply(plan)));
-            plan = shown(halfCheckedOut);
-        }
-        assertTrue(lost(plan).containsAll(List.of("store/StatefulSet/ledger", "store/Secret/ledger-key")), plan::diff);
-        persistently("-n", "store", "get", "statefulset/ledger", "secret/ledger-key");
+        System.out.println(assertInstanceOf(Outcome.Failed.class, kha.apply(shown(halfCheckedOut))));
+        var books = "store/PersistentVolumeClaim/books-ledger-0";
+        assertEquals(
+                Set.of("store/StatefulSet/ledger", "store/Secret/ledger-key", books),
+                Set.copyOf(lost(shown(halfCheckedOut))));
 
+        become(with(basics, Chart.of("shop", STORE.resolve("chart")).namespace("store")));
+        assertEquals(
+                ledger, persistently("-n", "store", "get", "statefulset/ledger", "-o", "jsonpath={.metadata.uid}"));
+        assertEquals(bound, claims());
+
+        var dropped = lost(shown(with(basics)));
+        assertEquals(
+                List.of(books),
+                dropped.stream().filter(name -> name.contains("Claim")).toList());
         become(with(basics));
         pause(Duration.ofSeconds(20));
-        assertEquals("", persistently("-n", "store", "get", "statefulsets", "-o", "name"));
-        assertEquals(bound, persistently(claims));
+        assertEquals(List.of("uploads Bound"), claims());
+    }
+
+    private List<String> claims() {
+        var each = "{.metadata.name} {.status.phase}{.metadata.deletionTimestamp},";
+        return List.of(persistently("-n", "store", "get", "pvc", "-o", "jsonpath={range .items[*]}" + each + "{end}")
+                .split(","));
     }
 
     @Test
@@ -178,11 +189,9 @@ class MistakesOnHostsTest extends OnTheLab {
         assertEquals("here", page());
         var plan = shown(
                 base.with(c -> c.workers(List.of(cluster.host("worker-1"))).pools(List.of())));
-        if (plan.errors().isEmpty()) {
-            kha.apply(plan, Progress.console()).orThrow();
-        }
+        says(plan.errors(), "leaving");
+        assertThrows(KhaException.class, () -> kha.apply(plan).orThrow());
         assertEquals("here", page());
-        become(base);
     }
 
     @Test
@@ -199,8 +208,7 @@ class MistakesOnHostsTest extends OnTheLab {
     void theKeysOfSecretsAndTheKubeletsFolderStay() {
         persistently("create", "secret", "generic", "kept", "--from-literal=a=b");
         var otherKey = shown(base.with(c -> c.system(s -> s.file(KEYS, keys("second")))));
-        assertTrue(!otherKey.errors().isEmpty() || otherKey.isDestructive(), otherKey::diff);
-        says(otherKey.summary(), KEYS);
+        says(otherKey.errors(), KEYS);
         says(shown(base.with(c -> c.system(cluster.system()))).errors(), KEYS);
         var moved = base.with(
                 c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("root-dir", "/srv/kubelet"))));
@@ -209,6 +217,27 @@ class MistakesOnHostsTest extends OnTheLab {
 
     @Test
     @Order(6)
+    void aFileThatTheApiserverRefusesIsTakenBack_andTheHostsOwnIsGivenBack() {
+        var own = "/etc/issue.net";
+        var original = script.ssh("worker-1", "cat " + own);
+        var taken = base.with(c -> c.system(s -> s.file(own, ConfigFile.text(original + "\n"))));
+        become(taken);
+        become(base.with(c -> c.system(s -> s.file(own, ConfigFile.text("Staff only\n")))));
+
+        var broken = base.with(c -> c.system(s -> s.file(KEYS, keys("first", "[secrets, Events]"))));
+        var others = script.ssh("master-2", "sha256sum " + KEYS + "; pgrep -x kube-apiserver");
+        System.out.println(assertInstanceOf(Outcome.Failed.class, kha.apply(shown(broken), Progress.console())));
+        assertEquals(others, script.ssh("master-2", "sha256sum " + KEYS + "; pgrep -x kube-apiserver"));
+        says(others, script.ssh("master-1", "sha256sum " + KEYS));
+
+        assertEquals(List.of(), lost(shown(base)));
+        become(base);
+        assertEquals(original, script.ssh("worker-1", "cat " + own));
+        assertEquals("Yg==", field("secret/kept", ".data.a"));
+    }
+
+    @Test
+    @Order(7)
     void aLostDefinitionComesBack() {
         var found = Definition.toYaml(kha.adopt(cluster.masters().get(1)), secret -> Map.of("secret", "keys"));
         System.out.print(found);
@@ -219,7 +248,7 @@ class MistakesOnHostsTest extends OnTheLab {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void twoReinstalledMastersAreOneError() {
         script.wipe("master-1");
         script.wipe("master-2");
