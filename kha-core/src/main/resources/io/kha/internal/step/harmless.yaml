@@ -20,14 +20,17 @@
   steps: [host/claim, host/packages, host/proxy, host/swap, host/updated, system/modules, system/sysctl, system/ports, images/loaded,
     images/mirrors-used, runtime/access, runtime/access-changed, runtime/docker-proxy, runtime/settings, runtime/settings-used,
     kubernetes/packages, etcd/guarded, endpoint/absent-proxies, hardening/modes-released, hardening/undone, settings/kubelet-state,
-    charts/helm-removed, upgrade/runtime, upgrade/containerd]
+    charts/helm-removed, runtime/programs, upgrade/runtime, upgrade/containerd, upgrade/host, upgrade/kubelet]
   ops: [remove /var/lib/kha/reset-begun, remove /var/lib/kha/pinned-images, remove /var/lib/kha/containerd-*, remove /var/lib/kha/settings/*,
     remove /etc/kha/*, remove /etc/*/kha-*, remove /etc/*-kha*, remove /usr/local/lib/kha/helm]
 - why: only kha's own lines change, or a line that keeps Kubernetes from running; the plan's diff shows them
   steps: [host/hosts, host/swap, host/selinux, images/mirrors, runtime/ready, runtime/access, runtime/access-changed, runtime/ipc,
-    runtime/settings, runtime/settings-used, upgrade/containerd, upgrade/runtime, binaries/docker-bridge]
+    runtime/programs, runtime/settings, runtime/settings-used, upgrade/containerd, upgrade/kubelet, upgrade/runtime, binaries/docker-bridge]
   ops: [write /etc/hosts, write /etc/cloud/templates/hosts.*, write /etc/fstab, write /etc/selinux/config, write /etc/containerd/*,
     write /etc/docker/daemon.json]
+- why: the kubelet's file of logins is a copy of kha's; the step refuses a host that has its own
+  steps: [runtime/access, runtime/access-changed, upgrade/runtime]
+  ops: [write */config.json, remove */config.json]
 - why: a setting of the kernel that Kubernetes or the definition needs; no data depends on it
   steps: [host/sysctl, host/swap, host/selinux, system/sysctl]
   ops: [sysctl *, script sysctl-back, run swapoff -a, run setenforce 0, run setsebool *]
@@ -48,7 +51,8 @@
 - why: a program, or its unit, is replaced by the version that the definition asks for
   steps: [kubernetes/files, runtime/programs, etcd/program, etcd/next-program, binaries/programs, binaries/control-plane-set, binaries/node-set,
     binaries/flanneld-set, upgrade/containerd, upgrade/control-plane, upgrade/kubelet, upgrade/kubelet-flags, snapshot/upgrade,
-    snapshot/rotation, snapshot/restore, backup/snapshot, timer/set, node/files]
+    snapshot/rotation, snapshot/restore, backup/snapshot, timer/set, node/files, restore/prepared, binaries/control-plane, binaries/node,
+    binaries/flanneld, binaries/expired]
   ops: [write /usr/bin/kube*, write /usr/local/*, write /opt/cni/bin/*, write /opt/kubernetes/bin/*, write /etc/systemd/system/kubelet.service*,
     remove /opt/kubernetes/bin/*, remove /usr/local/bin/etcd.new, remove /usr/bin/kubelet.next]
 - why: only modes and owners change
@@ -62,7 +66,7 @@
 - why: a certificate, its key or a kubeconfig is replaced by a new one from the cluster's authorities
   steps: [pki/etcd-client, pki/etcd-members, etcd/renewed, binaries/certificates, binaries/kubeconfigs, binaries/expired, binaries/signed,
     binaries/control-plane-set, binaries/node-set, kubeadm/expired, kubeadm/renewed, kubelet/certificate, kubelet/expired, settings/kubelet,
-    existing-etcd/files]
+    settings/kubelet-state, existing-etcd/files]
   ops: [write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*.crt, remove /etc/kubernetes/pki/existing-etcd/*, write */pki/kubelet*,
     remove */pki/kubelet*, script kubeconfig, script renew, script renew-kubelet]
 - why: the step refuses a kubeconfig that has another cluster
@@ -76,7 +80,7 @@
     script rotate-control-plane, script rotate-etcd, script rotate-kubelet, script rotate-tokens, patch */configmaps/cluster-info,
     patch */configmaps/extension-apiserver-authentication]
 - why: each Secret is stored again as it is
-  steps: [encryption/rewritten]
+  steps: [encryption/keys, encryption/rewritten]
   ops: [script rewrite-secrets]
 
 # etcd and the endpoint
@@ -85,8 +89,11 @@
     kubeadm/join-stacked, restore/quorum]
   ops: [script etcd-member, script etcd-space, script etcd-defragment, script etcd-flags, script etcd-patches]
 - why: an earlier version of kha wrote these files for the package's unit, which kha's own unit replaces
-  steps: [endpoint/keepalived, endpoint/nginx, endpoint/proxy, settings/former-vip, leaving/vip, etcd/formed, etcd/configured, etcd/joined, etcd/unit]
-  ops: [remove /etc/keepalived/*, remove /etc/nginx/*, remove *-kha.conf, remove */kha-*, write /etc/etcd/etcd.conf]
+  steps: [endpoint/keepalived, endpoint/nginx, endpoint/proxy, settings/former-vip]
+  ops: [remove /etc/keepalived/*, remove /etc/nginx/*, remove /etc/*-kha.conf, remove /etc/*/kha-*]
+- why: the member's settings follow from the definition, and the plan's diff shows what is replaced
+  steps: [etcd/formed, etcd/configured, etcd/joined, etcd/unit]
+  ops: [write /etc/etcd/etcd.conf]
 - why: a snapshot is added; those that go are the oldest of kha's own, beyond the number that is kept
   steps: [snapshot/upgrade, snapshot/rotation, snapshot/restore]
   ops: [script snapshot-keep]
@@ -96,6 +103,12 @@
   steps: [kubeadm/init, kubeadm/join, kubeadm/join-control-plane, kubeadm/join-stacked, node/files, kubelet/driver]
   ops: [run *kubeadm init *, run *kubeadm join *, script kubeadm-join, script restore-addons, script put-back, write /var/lib/kubelet/*,
     remove /etc/kubernetes/*, remove /var/lib/kubelet/*, remove /var/lib/kha/*]
+- why: a power cut has left the file half written, and the network's plugin makes it again
+  steps: [node/files]
+  ops: [remove /var/lib/cni/*]
+- why: the kubelet's flags only get labels and taints that its node has already
+  steps: [adopt/node]
+  ops: [write /var/lib/kubelet/kubeadm-flags.env]
 - why: the settings follow from the definition, and a program that fails with them gets its former ones back
   steps: [settings/addons, settings/address, settings/control-plane, settings/endpoint, settings/files, settings/kubelet,
     settings/kubelet-certificate, settings/kubelet-state, kubelet/certificate-read, kubeadm/etcd-servers, kubeadm/etcd-servers-stored,
@@ -142,7 +155,7 @@
   ops: [delete /api/v1/nodes/*, patch /api/v1/nodes/*]
 - why: named
   steps: [leaving/reset, reset/host, destroy/cluster]
-  ops: [script reset, write *, remove *, run rm -rf /var/lib/kha/*]
+  ops: [script reset, script sysctl-back, write *, remove *, sysctl *, run *]
 - why: named
   steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
   ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,

@@ -31,6 +31,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A step of kha's that can delete or overwrite, and says nothing, makes a plan destructive. Steps' cases and recorded plans fail for that. */
 class HarmlessTest {
@@ -133,6 +135,30 @@ class HarmlessTest {
         assertEquals(List.of(), unexplained(StepId.HOST_HOSTS, hosts));
         assertEquals(List.of("remove /etc/hosts"), unexplained(StepId.HOST_HOSTS, new Op.Remove("/etc/hosts")));
         assertEquals(List.of("write /etc/hosts"), unexplained(StepId.HOST_TIME, hosts));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RUNTIME_ACCESS_CHANGED, write, /var/lib/kubelet/config.json",
+        "UPGRADE_RUNTIME, remove, /var/lib/kubelet/config.json",
+        "UPGRADE_HOST, remove, /etc/apt/preferences.d/kha-containerd",
+        "UPGRADE_KUBELET, write, /etc/containerd/config.toml",
+        "UPGRADE_KUBELET, remove, /var/lib/kha/containerd-restart",
+        "RESTORE_PREPARED, write, /usr/local/bin/etcdutl",
+        "NODE_FILES, remove, /var/lib/cni/networks/kha/10.244.0.2",
+        "ADOPT_NODE, write, /var/lib/kubelet/kubeadm-flags.env",
+        "BINARIES_NODE, remove, /opt/kubernetes/bin/1.35.6-a1d83cb8/kube-proxy",
+        "SETTINGS_KUBELET_STATE, remove, /var/lib/kubelet/pki/kubelet-serving.pem",
+        "ENCRYPTION_KEYS, script, rewrite-secrets"
+    })
+    void whatStepsSeldomDoHasAReason(StepId id, String verb, String what) {
+        Op op =
+                switch (verb) {
+                    case "write" -> NeededOps.written(what, "0644", Content.of(""));
+                    case "remove" -> new Op.Remove(what);
+                    default -> HostScript.of(what).attached(Duration.ofSeconds(1), Map.of());
+                };
+        assertEquals(List.of(), unexplained(id, op));
     }
 
     @Test
