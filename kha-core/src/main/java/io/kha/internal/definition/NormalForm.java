@@ -141,10 +141,6 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
                 var file = key.equals("text") ? reference(where) : Optional.<Map<String, String>>empty();
                 if (file.isPresent()) {
                     fields.putAll(file.get());
-                } else if (key.equals("value")
-                        && value instanceof String text
-                        && SecretRule.variableLooksSecret(String.valueOf(given.get("name")), text)) {
-                    fields.put(key, withheld(Value.beneath(where, key), WITHHELD));
                 } else {
                     fields.put(key, node(key, value, Value.beneath(where, key)));
                 }
@@ -167,16 +163,13 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
                 contents.put(where, digest(Content.of(text)));
                 return reference.get();
             }
-            if (text.equals(WITHHELD) || (SecretRule.looksSecret(key, text) && SecretRule.looksSecret(key, "x"))) {
-                return withheld(where, WITHHELD);
+            boolean whole = SecretRule.looksSecret(key, "x") && SecretRule.looksSecret(key, text);
+            var masked = whole ? WITHHELD : SecretRule.masked(text);
+            if (masked.equals(text) && !text.contains(WITHHELD)) {
+                return value;
             }
-            var masked = SecretRule.masked(text);
-            return masked.equals(text) ? value : withheld(where, masked.replace(SecretRule.MASK, WITHHELD));
-        }
-
-        private String withheld(String where, String text) {
             needs.put(where, "a value that looks secret, in place of " + WITHHELD);
-            return text;
+            return masked.replace(SecretRule.MASK, WITHHELD);
         }
     }
 }

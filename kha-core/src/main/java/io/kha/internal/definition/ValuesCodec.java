@@ -1,7 +1,12 @@
 package io.kha.internal.definition;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
+import io.kha.internal.util.SecretRule;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -51,11 +56,28 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
     }
 
     @Override
-    public Object write(Values values, String where, SecretReferences references) {
+    public Object write(Values given, String where, SecretReferences references) {
+        var values = references.withholds() ? withheld(given) : given;
         return values.file()
                 .<Object>map(file -> references.path(where, file.toString()))
                 .or(values::text)
                 .orElse(values.mapping());
+    }
+
+    /** Only the whole tree tells the data of a Secret, and a value by the name beside it. */
+    private static Values withheld(Values values) {
+        JsonNode tree = JSON.valueToTree(values.mapping());
+        var masked = SecretRule.maskedTree(tree);
+        if (masked.equals(tree)) {
+            return values;
+        }
+        var text = ChartValues.json(masked).replace(SecretRule.MASK, NormalForm.WITHHELD) + "\n";
+        try {
+            Map<String, Object> mapping = JSON.readerForMapOf(Object.class).readValue(text);
+            return new Values(mapping, values.file(), values.text().map(plain -> text));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("kha has just written this JSON", e);
+        }
     }
 
     @Override

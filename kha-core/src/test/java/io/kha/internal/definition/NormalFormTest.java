@@ -47,6 +47,8 @@ class NormalFormTest {
             strings = {
                 CHART + "{db: {password: Zq7vX2mK}}}]}",
                 CHART + "{env: [{name: DB_PASSWORD, value: Zq7vX2mK}]}}]}",
+                CHART + "{extra: [{kind: Secret, stringData: {a: Zq7vX2mK}}]}}]}",
+                CHART + "\"{b: null, extra: [{kind: Secret, stringData: {a: Zq7vX2mK}}]}\\n\"}]}",
                 CHART + "{dsn: 'postgres://app:Zq7vX2mK@db/shop'}}]}",
                 "kubeadm: {extraArgs: {apiserver: {client-secret: Zq7vX2mK}}}",
                 "system: {files: {/etc/shop.ini: {text: \"[db]\\npassword = Zq7vX2mK\\n\"}}}",
