@@ -197,19 +197,21 @@ class HighlightsTest {
                     - {name: shop, repository: "oci://example.org", chart: shop, version: 1.0.0, values: {adminPassword: former-one}}
                     - {name: web, manifests: web.yaml}
                 """;
-        apply(text);
+        var first = plan(text);
+        assertTrue(first.summary().contains("Helm installs shop\n"), first::summary);
+        kha.apply(first).orThrow();
         Files.writeString(folder.resolve("web.yaml"), WEB.replace("web:1", "web:2"));
         begins(plan(text.replace("1.0.0", "2.0.0")), """
                 Changed:  chart shop 1.0.0 -> 2.0.0
                           manifests web: the content has changed
-                Effects:  Helm installs or upgrades shop; pods that it changes are replaced
+                Effects:  Helm upgrades shop; pods that it changes are replaced
                           changes the workloads default/web; pods are replaced if their template changes
                 """);
         Files.writeString(folder.resolve("web.yaml"), WEB);
         var plan = plan(text.replace("former-one", "latter-one"));
         begins(plan, """
                 Changed:  chart shop values: the content has changed
-                Effects:  Helm installs or upgrades shop; pods that it changes are replaced
+                Effects:  Helm upgrades shop; pods that it changes are replaced
                 """);
         assertFalse(plan.highlights().toString().contains("-one"));
     }
@@ -254,8 +256,8 @@ class HighlightsTest {
                 Effects:  no drain, no reboot; all programs keep running
                 """);
         begins(plan(BUILT), """
-                History:  revision 2 (..) has not ended; this plan also has what that left to do
-                          the definition is unchanged since revision 1 (..)
+                Reverts:  this undoes revision 2 (..), which has not ended: it had system sysctl vm.max_map_count 262144 -> 524288
+                History:  the definition is unchanged since revision 1 (..)
                 Due:      4 hosts: vm.max_map_count is 524288, not 262144 (system/sysctl)
                 Effects:  no drain, no reboot; all programs keep running
                 """);

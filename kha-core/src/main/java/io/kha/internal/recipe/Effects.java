@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.PlannedStep;
+import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
@@ -122,7 +123,7 @@ final class Effects {
             return HostScript.effect(exec).stream().flatMap(line -> {
                 var words = List.of(line.split(" ", -1));
                 return (words.size() == 1 ? Stream.of("") : words.stream().skip(1))
-                        .map(object -> new Act(words.get(0), object));
+                        .map(object -> scripted(words.get(0), object));
             });
         }
         if (op instanceof Op.Unit unit
@@ -144,6 +145,13 @@ final class Effects {
                         .map(it -> new Act(
                                 api.method().equals("DELETE") ? "delete" : "apply", it.group(1) + "/" + it.group(2)))
                 : Stream.empty();
+    }
+
+    /** Helm has one command for both. */
+    private Act scripted(String verb, String object) {
+        boolean installs =
+                verb.equals("helm-upgrade") && !Known.orElse(() -> AddonRecipe.upgrades(object, plan.fleet()), true);
+        return new Act(installs ? "helm-install" : verb, object);
     }
 
     /** A step that drains declares what may happen on the drained node; its operations tell what does. */
@@ -220,7 +228,8 @@ final class Effects {
             case "roll" -> "replaces the pods of " + objects + ", by a rolling update";
             case "apply" -> "changes the workloads " + objects + "; pods are replaced if their template changes";
             case "delete" -> "deletes the workloads " + objects;
-            case "helm-upgrade" -> "Helm installs or upgrades " + objects + "; pods that it changes are replaced";
+            case "helm-install" -> "Helm installs " + objects;
+            case "helm-upgrade" -> "Helm upgrades " + objects + "; pods that it changes are replaced";
             case "helm-uninstall" -> "Helm uninstalls " + objects;
             case "unknown" ->
                 "runs " + objects + ", whose effects kha does not know, on " + hosts.counted(where, "host");

@@ -60,7 +60,8 @@ public final class Highlights {
         if (refused) {
             return all;
         }
-        all.addAll(unfinished);
+        var givenUp = givenUp(edits, history);
+        all.addAll(givenUp.isEmpty() ? unfinished : givenUp);
         if (edits.isEmpty()) {
             var secrets = form.needs().isEmpty() ? "" : "; its secrets and programs are not compared";
             all.add(said("unchanged", "the definition is unchanged since " + named(last) + secrets));
@@ -75,6 +76,29 @@ public final class Highlights {
             all.addAll(edits.isEmpty() ? drift.withoutEdits() : drift.beside(edits));
         }
         return all;
+    }
+
+    /** A definition also takes back what the last apply has changed before it failed. */
+    private static List<Highlight> givenUp(List<Highlight> edits, History history) {
+        var begun = history.newest().orElseThrow();
+        if (begun.ended()) {
+            return List.of();
+        }
+        var kept = edits.stream().map(Highlight::subject).collect(Collectors.toSet());
+        return undoing(
+                begun,
+                Edits.between(history.applied().orElseThrow().form(), begun.form()).stream()
+                        .filter(edit -> !kept.contains(edit.subject())
+                                && !edit.subject().startsWith("leaving")));
+    }
+
+    private static List<Highlight> undoing(History.Entry entry, Stream<Highlight> undone) {
+        var texts = undone.map(Highlight::toString).toList();
+        var text = "this undoes " + named(entry) + (entry.ended() ? "" : ", which has not ended") + ": it had "
+                + Lists.few(texts);
+        return texts.isEmpty()
+                ? List.of()
+                : List.of(Highlight.of(Highlight.REVERT, String.valueOf(entry.number()), "", "", List.of(), text));
     }
 
     /** An edit takes back the applies that have changed its setting since that last had the wanted value. */
@@ -102,15 +126,7 @@ public final class Highlights {
         }
         var found = new ArrayList<Highlight>();
         for (int at = 0; at < back.size(); at++) {
-            var texts = back.get(at).stream()
-                    .filter(edit -> undone.contains(edit.subject()))
-                    .map(Highlight::toString)
-                    .toList();
-            if (!texts.isEmpty()) {
-                var text = "this undoes " + named(ended.get(at)) + ": it had " + Lists.few(texts);
-                found.add(Highlight.of(
-                        Highlight.REVERT, String.valueOf(ended.get(at).number()), "", "", List.of(), text));
-            }
+            found.addAll(undoing(ended.get(at), back.get(at).stream().filter(edit -> undone.contains(edit.subject()))));
         }
         return found;
     }

@@ -104,6 +104,13 @@ public final class AddonRecipe {
                 : addons;
     }
 
+    /** Whether the chart of this name replaces the objects of a release, and is not installed anew. */
+    public static boolean upgrades(String name, Fleet fleet) {
+        return Charts.of(fleet.cluster()).stream()
+                .anyMatch(chart -> chart.name().equals(name)
+                        && ChartState.upgraded(chart, fleet).isPresent());
+    }
+
     private static List<Placement> beforeNodes(Cluster cluster, @Nullable ClusterApi api) {
         return Charts.beforeNodes(cluster).stream()
                 .flatMap(chart -> steps(chart, api).limit(2))
