@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The masters remember each apply, and a saved plan knows when it is old. */
@@ -78,6 +80,18 @@ class HistoryTest extends WithSeededHosts {
     }
 
     @Test
+    void anApprovedPlanOutlastsAppliesWithoutChanges() {
+        running(c -> {});
+        Built.withoutHistory(fleet);
+        var approved = saved(with(100_000));
+        apply(cluster);
+        apply(cluster);
+        interrupt(approved, SETTING);
+        kha.apply(approved).orThrow();
+        assertEquals(List.of("3 apply", "2 apply?", "1 record"), told(kha.history(cluster)));
+    }
+
+    @Test
     void aPlanFinishesItsOwnRunUnlessAnotherHasBegun() {
         running(c -> {});
         var first = saved(with(100_000));
@@ -122,7 +136,7 @@ class HistoryTest extends WithSeededHosts {
         fleet.forget();
         kha.apply(plan).orThrow();
         assertEquals(1, fleet.log().size(), fleet.log()::toString);
-        assertEquals(List.of("1 apply"), told(kha.history(m1)));
+        assertEquals(List.of("1 record"), told(kha.history(m1)));
         assertEquals(new Outcome.Applied(0, 0), kha.apply(kha.plan(cluster)));
     }
 
@@ -148,8 +162,11 @@ class HistoryTest extends WithSeededHosts {
         assertEquals(kha.history(cluster), Kha.history(backup));
         kha.apply(kha.resetCluster(cluster)).orThrow();
         assertFalse(fleet.host("m1").file(HistoryWrites.FILE).exists());
-        kha.apply(kha.restore(cluster, backup)).orThrow();
-        assertEquals(List.of("2 restore", "1 build"), told(kha.history(cluster)));
+        var restore = kha.restore(cluster, backup);
+        interrupt(restore, "kubeadm init");
+        assertEquals(1, restore.revision(), "or the backup's own revisions would make a saved plan old");
+        kha.apply(restore).orThrow();
+        assertEquals(List.of("3 restore", "2 restore?", "1 build"), told(kha.history(cluster)));
         assertEquals(cluster, kha.adopt(m1));
     }
 
@@ -176,6 +193,16 @@ class HistoryTest extends WithSeededHosts {
         assertEquals(given, fetched);
         assertFalse(kha.plan(fetched).updatesHistory());
         assertTrue(kha.adopt(m1).warnings().toString().contains("the file token"));
+    }
+
+    @Tag("slow")
+    @Test
+    void aClusterFromBinariesWithNodeProxiesAndFlannelComesBack() {
+        given(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()).endpoint(Endpoint.nodeProxy()));
+        var found = kha.adopt(m1);
+        assertEquals(cluster, found);
+        var plan = kha.plan(found);
+        assertTrue(plan.isUpToDate() && !plan.updatesHistory(), plan::diff);
     }
 
     @Test

@@ -33,6 +33,9 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
     private static final String BUILD = "build";
     private static final String APPLY = "apply";
 
+    /** The history begins with a definition that the hosts already had, so no plan is older for it. */
+    private static final String RECORD = "record";
+
     /** Whether the recipe applies definitions. One of a user's own steps alone does not, and claims no hosts that could keep a history. */
     boolean records() {
         return has(StepId.HOST_IDENTITY);
@@ -55,7 +58,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         if (!binds()) {
             return plan;
         }
-        var newest = History.of(fleet).newest();
+        var newest = history(fleet).newest();
         return plan.withRevision(
                 newest.map(it -> it.ended() ? it.number() : it.number() - 1).orElse(0),
                 records() && (!plan.isEmpty() || !isRecorded(fleet)));
@@ -71,7 +74,8 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
             return Optional.empty();
         }
         return History.of(fleet).entries().stream()
-                .filter(later -> later.number() > plan.revision())
+                .filter(later ->
+                        later.number() > plan.revision() && !later.operation().equals(RECORD))
                 // A plan of an earlier release is taken to be older than the history, but not than the cluster or its
                 // data.
                 .filter(later -> plan.format() > 2 || later.operation().equals(APPLY))
@@ -88,16 +92,20 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                         "plan again with the current definition, review the difference, then apply the new plan"));
     }
 
-    /** See {@link Job#recording}. Bare masters take the history of the backup that is restored. */
+    /** Bare masters take the history of the backup that is restored. */
+    private History history(Fleet fleet) {
+        return Optional.of(History.of(fleet))
+                .filter(own -> own.newest().isPresent())
+                .or(() -> Restore.by(recipe).flatMap(Restore::history))
+                .orElse(History.NONE);
+    }
+
+    /** See {@link Job#recording}. */
     Optional<Job.Recording> recording(Fleet fleet, boolean changes, String author) {
         if (!records() || (!changes && isRecorded(fleet))) {
             return Optional.empty();
         }
-        var restore = Restore.by(recipe);
-        var history = Optional.of(History.of(fleet))
-                .filter(own -> own.newest().isPresent())
-                .or(() -> restore.flatMap(Restore::history))
-                .orElse(History.NONE);
+        var history = history(fleet);
         if (!changes && current(history, fleet).isPresent()) { // a master has missed it
             return Optional.of((now, ended) -> writes(history, now));
         }
@@ -105,13 +113,14 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 .map(last -> last.operation().equals(BUILD) && !last.ended())
                 .orElseGet(() -> fleet.answering(fleet.cluster().masters()).stream()
                         .noneMatch(master -> Known.orElse(() -> Roles.isNode(fleet.seen(master)), true)));
+        var operation = Restore.by(recipe).isPresent() ? "restore" : builds ? BUILD : APPLY;
         var form = form(fleet);
         var entry = new History.Entry(
                 history.newest().map(History.Entry::number).orElse(0) + 1,
                 fleet.now().truncatedTo(ChronoUnit.SECONDS).toString(),
                 author,
                 version(),
-                restore.isPresent() ? "restore" : builds ? BUILD : APPLY,
+                !changes && history.newest().isEmpty() ? RECORD : operation,
                 false,
                 form.yaml(),
                 form.contents(),

@@ -55,7 +55,7 @@ public record History(List<Entry> entries) {
      *
      * @param began as {@link Instant#toString} has it
      * @param kha the release that has applied it
-     * @param operation {@code build}, {@code apply} or {@code restore}
+     * @param operation {@code build}, {@code apply}, {@code restore} or {@code record}
      * @param ended false while the run goes on, and for ever if it has failed
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
