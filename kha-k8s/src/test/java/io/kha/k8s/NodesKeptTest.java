@@ -124,7 +124,7 @@ class NodesKeptTest {
         assertEquals(
                 List.of(),
                 kha.plan(WITHOUT_W2.with(c -> c.leaving(List.of(W2)))).errors());
-        assertEquals(Set.of("unknown m1", "unknown w1", "unknown w2"), lost(kha.plan(CLUSTER)), "labels may change");
+        assertEquals(Set.of(), lost(kha.plan(CLUSTER)));
     }
 
     @Test
@@ -200,6 +200,21 @@ class NodesKeptTest {
         var withoutPool = kha.plan(CLUSTER.with(c -> c.pools()));
         assertTrue(lost(withoutPool).containsAll(ofRole) && lost(withoutPool).contains(Loss.POD + " default/large"));
         kha.apply(withoutPool).orThrow();
+    }
+
+    @Test
+    void aPlanWithoutTheApiMendsTheCluster_andLeavesWhatEndsPodsToTheNext() {
+        pod("selecting", "", "nodeSelector: {role: db}");
+        stopApi();
+        Converged.to(kha, CLUSTER.with(c -> c.pools(DB.labels(Map.of("role", "db")))));
+
+        var withoutPools = CLUSTER.with(c -> c.pools().mastersRunPods(true));
+        stopApi();
+        var blind = kha.plan(withoutPools);
+        assertEquals(Set.of(), lost(blind));
+        says(kha.apply(blind), "w1 loses pods or volumes", "plan again");
+        says(fleet.ask("GET", "/api/v1/nodes/w1", "", "").body(), "label:role");
+        assertEquals(Set.of("pod default/selecting"), lost(Converged.to(kha, withoutPools)));
     }
 
     private Plan labelled(Map<String, String> labels) {

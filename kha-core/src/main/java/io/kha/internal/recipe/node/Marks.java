@@ -130,6 +130,11 @@ public final class Marks {
         return newTaints;
     }
 
+    /** Whether the node only gets its first labels, as after its join. */
+    boolean areFirst() {
+        return noted.isEmpty() && newTaints.isEmpty();
+    }
+
     MarkLosses losses(Host host) {
         ObjectNode after = node.deepCopy();
         var labels = after.withObject("/metadata/labels");

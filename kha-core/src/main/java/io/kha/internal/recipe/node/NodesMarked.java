@@ -45,7 +45,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
         var nodes = ApiLists.nodes(fleet);
         var ops = new ArrayList<Op>();
         for (var host : Where.nodes(fleet.cluster())) {
-            differences(host, nodes, fleet).ifPresent(marks -> ops.add(op(host, marks, fleet)));
+            differences(host, nodes, fleet).ifPresent(marks -> ops.addAll(ops(host, marks, fleet)));
         }
         return Decision.of("labels or taints differ from the definition", ops);
     }
@@ -61,7 +61,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
         for (var host : Where.nodes(cluster)) {
             var marks = differences(host, nodes, now);
             if (marks.isPresent()) {
-                ops.add(op(host, marks.get(), fleet));
+                ops.addAll(ops(host, marks.get(), fleet));
             } else if (used && mayDiffer(host, nodes, now)) {
                 ops.add(op(host, "give " + host + " the definition's labels and taints", new Content.Later(UNKNOWN)));
             }
@@ -93,7 +93,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                 .filter(Marks::differ);
     }
 
-    private static Op op(Host host, Marks marks, Fleet fleet) {
+    private List<Op> ops(Host host, Marks marks, Fleet fleet) {
         var words = new ArrayList<String>();
         if (!marks.lacking().isEmpty()) {
             words.add("give " + host + " " + String.join(", ", marks.lacking()));
@@ -104,15 +104,25 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
         // The patch has all of the node's taints, and others change those between a plan and its apply.
         var patch = new Cells.Cell<>(
                 StepId.NODES_MARKS.id() + "/" + host + marks.patch(), UNKNOWN, making -> Content.of(marks.patch()));
-        return op(
+        var op = op(
                 host,
                 words.isEmpty()
                         ? "note on " + host + " which labels and taints come from the definition"
                         : String.join("; ", words),
                 fleet.cells().content(patch, content -> content));
+        if (restoring
+                || marks.areFirst()
+                || losses(host, marks, PlannedFleet.unchanged(fleet)).isEmpty()) {
+            return List.of(op);
+        }
+        // A plan that could not see the node or its pods names no loss. It lacks this request too, so its apply stops
+        // here.
+        var what = "check the labels and taints by which " + host + " loses pods or volumes";
+        return List.of(
+                new Op.Api(what, op.method(), op.path() + "?dryRun=All", op.contentType(), op.body(), Map.of()), op);
     }
 
-    private static Op op(Host host, String what, Content patch) {
+    private static Op.Api op(Host host, String what, Content patch) {
         return new Op.Api(
                 what,
                 "PATCH",
@@ -125,29 +135,20 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
     /** A restore replaces today's pods anyway. */
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return restoring ? List.of() : Known.asked(() -> knownLosses(fleet)).orElseGet(() -> unknownLosses(fleet));
-    }
-
-    private List<Loss> knownLosses(Fleet fleet) {
-        var nodes = ApiLists.nodes(fleet);
+        var nodes = restoring
+                ? Map.<String, JsonNode>of()
+                : Known.asked(() -> ApiLists.nodes(fleet)).orElse(Map.of());
         return Where.nodes(fleet.cluster()).stream()
-                .flatMap(host -> differences(host, nodes, fleet).stream()
-                        .flatMap(marks -> marks.losses(host).of(id(), fleet).stream()))
+                .flatMap(host ->
+                        differences(host, nodes, fleet).stream().flatMap(marks -> losses(host, marks, fleet).stream()))
                 .toList();
     }
 
-    /** Without pools, the step is there for the masters' own label and taint, which end no pod. */
-    private List<Loss> unknownLosses(Fleet fleet) {
-        return fleet.answering(Where.nodes(fleet.cluster())).stream()
-                .filter(host -> !fleet.cluster().pools().isEmpty() && Roles.isNode(fleet.seen(host)))
-                .map(
-                        host -> Loss.of(
-                                Loss.UNKNOWN,
-                                host.name(),
-                                host.name(),
-                                id(),
-                                "the Kubernetes API does not answer, so the plan cannot tell whether the node's labels or taints change and end pods"))
-                .toList();
+    private List<Loss> losses(Host host, Marks marks, Fleet fleet) {
+        var what =
+                "the Kubernetes API does not list the node's pods, so the plan cannot tell which of them its new labels or taints end";
+        return Known.asked(() -> marks.losses(host).of(id(), fleet))
+                .orElseGet(() -> List.of(Loss.of(Loss.UNKNOWN, host.name(), host.name(), id(), what)));
     }
 
     @Override

@@ -175,7 +175,7 @@ public record ApiVerbs(ApiObjects objects, String version) {
         }
         var next = old.deepCopy();
         return JsonPatch.apply(next, Json.read("{\"patch\":" + body + "}").path("patch"))
-                ? answer(200, objects.put(path, next))
+                ? answer(200, path.query().containsKey("dryRun") ? next : objects.put(path, next))
                 : status(422, "Invalid", "the server rejected our request due to an error in our request");
     }
 
