@@ -4,5 +4,5 @@ given:
 on: w1
 expect:
   change: files with repositories are missing or differ
-  ops: [write /etc/yum.repos.d/docker-ce.repo 0644]
+  ops: [write /var/lib/kha/originals 0600, write /etc/yum.repos.d/docker-ce.repo 0644]
   contents: {/etc/yum.repos.d/docker-ce.repo: "[docker-ce]\n"}

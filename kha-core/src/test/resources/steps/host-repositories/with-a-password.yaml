@@ -4,4 +4,4 @@ given:
 on: w1
 expect:
   change: files with repositories are missing or differ
-  ops: [write /etc/yum.repos.d/x.repo 0600]
+  ops: [write /var/lib/kha/originals 0600, write /etc/yum.repos.d/x.repo 0600]

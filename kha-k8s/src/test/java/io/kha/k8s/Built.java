@@ -23,8 +23,8 @@ final class Built {
     private static Programs programs(Path folder) {
         try {
             Files.createDirectories(folder);
-            for (var name :
-                    "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl".split(" ")) {
+            for (var name : "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl flanneld"
+                    .split(" ")) {
                 Files.writeString(folder.resolve(name), "#!/bin/sh\n");
             }
         } catch (IOException e) {

@@ -10,6 +10,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ConfigFile;
+import io.kha.ContainerRuntime;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Hosts;
@@ -154,6 +155,52 @@ class HostsOwnFilesTest {
         assertEquals(List.of("a\n", "a\n"), List.of(host.text(SSHD), host.text(cloud)));
         assertFalse(host.file("/etc/own/made").exists());
         assertEquals(List.of(), copies(host));
+    }
+
+    @Test
+    void aRepositoryOfARunningHostComesBack_butNoEarlierOneOfTheDefinition() {
+        var host = running(PLAIN);
+        var folder = "/etc/apt/sources.list.d/";
+        host.write(folder + "own.list", "# own\n");
+        Function<String, Cluster> both = text ->
+                PLAIN.with(c -> c.system(s -> s.repository("own.list", text).repository("made.list", text)));
+        stumbling(kha.plan(both.apply("deb https://a.example.org x main\n")));
+        var last = "deb https://b.example.org x main\n";
+        assertEquals(List.of(), Converged.to(kha, both.apply(last)).destroys());
+        assertEquals(List.of(), Converged.to(kha, PLAIN).destroys());
+        assertEquals(
+                List.of("# own\n", last), List.of(host.text(folder + "own.list"), host.text(folder + "made.list")));
+        assertEquals(List.of(), copies(host));
+    }
+
+    @Test
+    void theMoveToContainerdLeavesACopyOfItsConfiguration() {
+        var docker = PLAIN.with(c -> c.kubernetes("1.23.17").runtime(ContainerRuntime.docker()));
+        var host = running(docker);
+        var own = "disabled_plugins = [\"cri\"]\n";
+        host.write("/etc/containerd/config.toml", own);
+        stumbling(kha.plan(docker.with(c -> c.runtime(ContainerRuntime.containerd()))));
+        assertEquals(own, host.text("/etc/containerd/config.toml.before-kha"));
+    }
+
+    @Test
+    void aResetGivesDockerItsOwnBridgeBack() {
+        var cluster = PLAIN.with(c -> c.kubernetes("1.7.0")
+                .etcd(Etcd.external())
+                .programs(Built.PROGRAMS)
+                .binaries(Binaries.units().plainHttp().flanneld("0.14.0").withoutDns()));
+        fleet = SimulatedFleet.of(cluster.hosts());
+        kha = Built.kha(fleet);
+        var host = fleet.hosts().get(0);
+        var path = "/etc/docker/daemon.json";
+        host.write(path, "{\"bip\": \"192.168.9.1/24\", \"mtu\": 1400}");
+        Converged.to(kha, cluster);
+        assertFalse(host.text(path).contains("192.168.9.1"));
+        stumbling(kha.resetCluster(cluster));
+        var text = host.text(path);
+        assertTrue(
+                text.contains("192.168.9.1/24") && text.contains("\"mtu\": 1400") && !text.contains("ip-masq"), text);
+        assertEquals(List.of(path), host.below("/etc/docker"));
     }
 
     @Test

@@ -18,6 +18,7 @@ public final class DockerSettings {
     /** The path of the file on the host. */
     public static final String PATH = "/etc/docker/daemon.json";
 
+    private static final List<String> BRIDGE = List.of("bridge", "bip", "mtu", "ip-masq");
     private static final String MIRRORS = "registry-mirrors";
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -96,9 +97,22 @@ public final class DockerSettings {
         return text(fields.deepCopy().remove(List.of("bip")).put("bridge", "none"));
     }
 
-    /** Returns the file's text without these settings. */
-    public String withoutBridge() {
-        return text(fields.deepCopy().remove(List.of("bridge", "bip", "mtu", "ip-masq")));
+    /** The address of Docker's bridge with its prefix length; empty text if the file has none. */
+    public String bip() {
+        return fields.path("bip").asText();
+    }
+
+    /** The text of a file with only the settings of the bridge; empty if there are none. */
+    public Optional<String> bridge() {
+        var bridge = fields.deepCopy().retain(BRIDGE);
+        return bridge.isEmpty() ? Optional.empty() : Optional.of(text(bridge));
+    }
+
+    /** Returns the file's text with the settings of the bridge that {@link #bridge()} has given earlier, or with none. */
+    public String withBridgeOf(String earlier) {
+        var changed = fields.deepCopy().remove(BRIDGE);
+        read(earlier).ifPresent(own -> changed.setAll(own.fields));
+        return text(changed);
     }
 
     private static String text(ObjectNode fields) {

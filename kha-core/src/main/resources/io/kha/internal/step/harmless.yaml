@@ -23,7 +23,8 @@
     charts/helm-removed, runtime/programs, upgrade/runtime, upgrade/containerd, upgrade/host, upgrade/kubelet]
   ops: [remove /var/lib/kha/reset-begun, remove /var/lib/kha/pinned-images, remove /var/lib/kha/containerd-*, remove /var/lib/kha/settings/*,
     remove /etc/kha/*, remove /etc/*/kha-*, remove /etc/*-kha*, remove /usr/local/lib/kha/helm]
-- why: only kha's own lines change, or a line that keeps Kubernetes from running; the plan's diff shows them
+- why: only kha's own lines change, or a line that keeps Kubernetes from running; the host's own bridge, and its containerd's
+    configuration in a move from Docker, are copied first
   steps: [host/hosts, host/swap, host/selinux, images/mirrors, runtime/ready, runtime/access, runtime/access-changed, runtime/ipc,
     runtime/programs, runtime/settings, runtime/settings-used, upgrade/containerd, upgrade/kubelet, upgrade/runtime, binaries/docker-bridge]
   ops: [write /etc/hosts, write /etc/cloud/templates/hosts.*, write /etc/fstab, write /etc/selinux/config, write /etc/containerd/*,
@@ -37,7 +38,7 @@
 - why: a drop-in that kha has taken over is given back, and settings/dropped-files names any other that goes
   steps: [runtime/settings, runtime/settings-used]
   ops: [remove /etc/containerd/*, remove /var/lib/kha/originals*]
-- why: host/originals has kept a copy of the host's own file, and the plan's diff shows what is replaced
+- why: the step keeps a copy of the host's own file, and the plan's diff shows what is replaced
   steps: [host/repositories]
   ops: [write /etc/yum.repos.d/*, write /etc/apt/sources.list.d/*]
 - why: the rule is one that kha added, for a port or a host that the cluster no longer has

@@ -18,24 +18,22 @@ import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
-/** Copies those of a new host's own files that other steps replace whole: repositories, and units and settings with packages' names. */
+/** Copies those of a new host's own files that other steps replace whole: units and settings with packages' names. */
 public final class OriginalsKept extends NamedStep implements MaintenanceStep {
     public OriginalsKept() {
         super(StepId.HOST_ORIGINALS, "kha has a copy of the host's own files that it replaces");
     }
 
     public static List<Host> hosts(Cluster cluster) {
-        return cluster.binaries().isEmpty() && cluster.system().repositories().isEmpty() ? List.of() : cluster.hosts();
+        return cluster.binaries().isEmpty() ? List.of() : cluster.hosts();
     }
 
-    /** The files that a definition replaces on a host. */
+    /** Those that a definition replaces on a host. */
     public static Set<String> paths(Host host, Cluster cluster) {
-        var paths = new TreeSet<>(repositories(cluster).keySet());
+        var paths = new TreeSet<String>();
         for (var program : UnitProgram.values()) {
             if (program.hosts(cluster).contains(host)) {
                 paths.addAll(UnitFiles.withPackagesNames(program, cluster));
@@ -45,11 +43,6 @@ public final class OriginalsKept extends NamedStep implements MaintenanceStep {
             paths.add(EtcdUnit.SETTINGS);
         }
         return paths;
-    }
-
-    private static Map<String, String> repositories(Cluster cluster) {
-        return cluster.system().repositories().entrySet().stream()
-                .collect(Collectors.toMap(file -> RepositoriesPlaced.path(file.getKey()), Map.Entry::getValue));
     }
 
     @Override
@@ -64,12 +57,10 @@ public final class OriginalsKept extends NamedStep implements MaintenanceStep {
         if (seen.get(ClusterIdentity.FILE).exists()) {
             return Decision.satisfied(); // from then on, a file may be that of an earlier definition
         }
-        var defined = repositories(fleet.cluster());
         var own = paths(seen.host(), fleet.cluster()).stream()
                 .map(Read::text)
-                .filter(file -> seen.get(file).isFile()
-                        && !seen.text(file.path()).contains(UnitFiles.HEAD)
-                        && !seen.text(file.path()).equals(defined.get(file.path())))
+                .filter(file ->
+                        seen.get(file).isFile() && !seen.text(file.path()).contains(UnitFiles.HEAD))
                 .toList();
         return Decision.of(
                 "the host has files of its own that kha replaces",

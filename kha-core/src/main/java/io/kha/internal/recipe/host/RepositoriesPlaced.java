@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.state.OriginalFiles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Logins;
@@ -32,8 +33,14 @@ public final class RepositoriesPlaced extends NamedStep {
         return name.endsWith(".repo");
     }
 
-    static String path(String name) {
+    private static String path(String name) {
         return (isRpm(name) ? Op.Install.RPM : "/etc/apt/sources.list.d") + "/" + name;
+    }
+
+    public static List<String> paths(Cluster cluster) {
+        return cluster.system().repositories().keySet().stream()
+                .map(RepositoriesPlaced::path)
+                .toList();
     }
 
     /** The files on hosts that the repositories name as their keys. */
@@ -50,6 +57,7 @@ public final class RepositoriesPlaced extends NamedStep {
         var reads = new ArrayList<Read<?>>();
         if (!names.isEmpty()) {
             reads.addAll(OsRelease.READS);
+            reads.add(OriginalFiles.LIST);
             names.forEach(name -> reads.add(Read.text(path(name))));
             keyFiles(scope.cluster())
                     .forEach(key -> reads.add(Read.secret(key))); // for the plan's warning of their expiry
@@ -61,14 +69,20 @@ public final class RepositoriesPlaced extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var files = fleet.cluster().system().repositories();
         var ops = new ArrayList<Op>();
+        var written = new ArrayList<Read.File>();
         if (!files.isEmpty()) {
             var rpm = Distribution.of(seen).isRedHat();
             files.forEach((name, text) -> {
-                if (isRpm(name) == rpm) {
-                    ops.addAll(NeededOps.file(seen, path(name), Logins.in(text) ? "0600" : "0644", Content.of(text)));
+                var write = isRpm(name) == rpm
+                        ? NeededOps.file(seen, path(name), Logins.in(text) ? "0600" : "0644", Content.of(text))
+                        : List.<Op>of();
+                if (!write.isEmpty()) {
+                    ops.addAll(write);
+                    written.add(Read.text(path(name)));
                 }
             });
         }
+        ops.addAll(0, OriginalFiles.kept(seen, fleet, written, path -> Content.of(seen.text(path))));
         return Decision.of("files with repositories are missing or differ", ops);
     }
 }

@@ -10,8 +10,10 @@ import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -29,6 +31,10 @@ import java.util.regex.Pattern;
 /** Moves Docker's bridge into the subnet that flanneld has leased for the host. */
 public final class DockerBridge extends FixedReadsStep {
     static final Read.File SUBNET = Read.text(Flanneld.SUBNET);
+
+    /** The settings of the bridge that the host had, for a reset. */
+    private static final String BEFORE = "/etc/docker/kha-bridge-before.json";
+
     private static final Unfinished UNFINISHED = new Unfinished("docker-bridge");
     private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d./]+)\\s+FLANNEL_MTU=(\\d{1,5})$");
 
@@ -60,6 +66,7 @@ public final class DockerBridge extends FixedReadsStep {
         }
         var ops = new ArrayList<Op>();
         if (!settings.get().has("bip", lease.group(1)) || !settings.get().has("mtu", lease.group(2))) {
+            ops.addAll(kept(seen, fleet.cluster()));
             ops.add(NeededOps.rewritten(
                     seen,
                     DockerSettings.PATH,
@@ -80,13 +87,30 @@ public final class DockerBridge extends FixedReadsStep {
         var file = (Op.WriteFile) NeededOps.rewritten(seen, DockerSettings.PATH, "");
         return Decision.change(
                 "flanneld has no subnet yet",
-                UNFINISHED.around(List.of(
-                        new Op.WriteFile(
-                                file.path(),
-                                file.mode(),
-                                file.owner(),
-                                new Content.Later("bip, mtu and ip-masq for the host's subnet")),
-                        restart())));
+                UNFINISHED.around(Lists.concat(
+                        kept(seen, fleet.cluster()),
+                        List.of(
+                                new Op.WriteFile(
+                                        file.path(),
+                                        file.mode(),
+                                        file.owner(),
+                                        new Content.Later("bip, mtu and ip-masq for the host's subnet")),
+                                restart()))));
+    }
+
+    private static IPAddress pods(Cluster cluster) {
+        return Ip.network(cluster.network().podSubnet()).orElseThrow();
+    }
+
+    /** A bridge among the pods' addresses is kha's already. */
+    private static List<Op> kept(Seen seen, Cluster cluster) {
+        return DockerSettings.read(seen.text(DockerSettings.PATH))
+                .filter(settings -> Ip.interfaceAddress(settings.bip())
+                        .filter(pods(cluster)::contains)
+                        .isEmpty())
+                .flatMap(DockerSettings::bridge)
+                .map(text -> List.<Op>of(NeededOps.written(BEFORE, "0644", Content.of(text))))
+                .orElse(List.of());
     }
 
     private static Op restart() {
@@ -94,19 +118,22 @@ public final class DockerBridge extends FixedReadsStep {
     }
 
     /** Gives Docker its own bridge again, for a reset. Docker forgets the old subnet only by a start without a bridge. */
-    public static List<Op> undo(Seen seen, Cluster cluster) {
+    public static List<Op> undo(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         if (!Flanneld.isUsed(cluster)) {
             return List.of();
         }
-        var pods = Ip.network(cluster.network().podSubnet()).orElseThrow();
-        return DockerSettings.read(seen.text(DockerSettings.PATH))
+        var now = PlannedFleet.unchanged(fleet).seen(seen.host()); // binds no saved plan
+        var before = now.text(BEFORE);
+        var ops = DockerSettings.read(seen.text(DockerSettings.PATH))
                 .filter(settings -> settings.has("bridge", "none")
-                        || address(seen).filter(pods::contains).isPresent())
+                        || address(seen).filter(pods(cluster)::contains).isPresent())
                 .map(settings -> List.of(
                         NeededOps.rewritten(seen, DockerSettings.PATH, settings.bridgeOff()),
                         restart(),
-                        NeededOps.rewritten(seen, DockerSettings.PATH, settings.withoutBridge()),
+                        NeededOps.rewritten(seen, DockerSettings.PATH, settings.withBridgeOf(before)),
                         restart()))
                 .orElse(List.of());
+        return now.get(Read.text(BEFORE)).exists() ? Lists.with(ops, new Op.Remove(BEFORE)) : ops;
     }
 }

@@ -125,7 +125,7 @@ public record HostReset(StepId stepId, String title)
                 .attached(Duration.ofMinutes(10), Map.of()));
         ops.addAll(OriginalFiles.afterReset(seen, fleet));
         ops.addAll(RuntimeAccess.none(cluster).ops(seen));
-        ops.addAll(DockerBridge.undo(seen, cluster));
+        ops.addAll(DockerBridge.undo(seen, fleet));
         for (var path : Lists.concat(List.of(Names.ETC_HOSTS), HostNames.templates(seen))) {
             if (!HostsFile.addresses(seen.text(path)).isEmpty()) {
                 ops.add(NeededOps.rewritten(seen, path, HostsFile.merge(seen.text(path), List.of())));

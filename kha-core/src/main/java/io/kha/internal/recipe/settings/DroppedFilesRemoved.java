@@ -2,6 +2,7 @@ package io.kha.internal.recipe.settings;
 
 import io.kha.Loss;
 import io.kha.internal.recipe.host.OriginalsKept;
+import io.kha.internal.recipe.host.RepositoriesPlaced;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.OriginalFiles;
 import io.kha.internal.step.Destructive;
@@ -29,6 +30,7 @@ public final class DroppedFilesRemoved extends FixedReadsStep implements Mainten
         var defined = DefinedFiles.of(seen.host(), fleet.cluster());
         var originals = OriginalFiles.listed(seen, fleet).stream()
                 .filter(path -> !defined.containsKey(path)
+                        && !RepositoriesPlaced.paths(fleet.cluster()).contains(path)
                         && !OriginalsKept.paths(seen.host(), fleet.cluster()).contains(path))
                 .toList();
         var inUse = new FilesInUse(seen, fleet);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** The files that a host had before kha took them over. Each has a copy with its mode and owner, from which it is given back. */
 public final class OriginalFiles {
-    /** Their paths. A file is listed after it is copied and before it changes. */
+    /** Their paths. A file is listed after it is copied and before it changes. A repository that kha has made is listed without a copy. */
     public static final Read.File LIST = Read.text(Notes.ORIGINALS);
 
     private OriginalFiles() {}
@@ -46,17 +46,18 @@ public final class OriginalFiles {
     }
 
     /** Any file may have a secret, so no plan has its text or digest. */
-    static Op written(String path, FileState like, Secret content, Fleet fleet) {
+    public static Op written(String path, FileState like, Secret content, Fleet fleet) {
         return new Op.WriteFile(
                 path, like.mode(), like.owner(), DefinedFiles.withoutDigest(Content.of(content), fleet));
     }
 
-    /** Copies those of the files that have no copy yet. */
+    /** Lists those of the files that are not listed yet, and copies them if they exist. */
     public static List<Op> kept(Seen seen, Fleet fleet, List<Read.File> files, Function<String, Content> content) {
         var due = files.stream()
                 .filter(file -> seen.text(LIST.path()).lines().noneMatch(file.path()::equals))
                 .toList();
         var copies = due.stream()
+                .filter(file -> seen.get(file).isFile())
                 .map(file -> written(
                         copy(file.path()),
                         seen.get(file),
@@ -71,7 +72,7 @@ public final class OriginalFiles {
                                 seen.text(LIST.path()).lines(), due.stream().map(Read.File::path))));
     }
 
-    /** Writes a listed file as it was. One without a copy stays as it is: an interrupted run has given it back. */
+    /** Writes a listed file as it was. One without a copy stays as it is: kha has made it, or has given it back. */
     private static List<Op> asItWas(String path, Seen seen, Fleet fleet) {
         var copy = now(seen, fleet).get(Read.secret(copy(path)));
         return Optional.ofNullable(copy.secret()).map(content -> written(path, copy, content, fleet)).stream()

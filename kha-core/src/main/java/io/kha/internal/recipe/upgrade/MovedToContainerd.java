@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.upgrade;
 
 import io.kha.ContainerRuntime;
+import io.kha.Secret;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
@@ -8,7 +9,9 @@ import io.kha.internal.recipe.runtime.ContainerdFile;
 import io.kha.internal.recipe.runtime.DockerLogins;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.OriginalFiles;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -17,6 +20,7 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +46,14 @@ public final class MovedToContainerd extends DrainingStep {
         var systemd = CommandOutput.of(seen, RuntimeReady.DOCKER_DRIVER).strip().equals("systemd");
         var configuration = ContainerdFile.first(systemd, seen, fleet);
         var access = RuntimeAccess.of(cluster);
-        var ops = new ArrayList<>(access.configuration(seen, configuration));
+        var ops = new ArrayList<Op>();
+        var own = seen.get(Read.text(ContainerdConfig.PATH));
+        var ownText = seen.text(ContainerdConfig.PATH);
+        if (own.isFile() && ContainerdConfig.driver(ownText).isEmpty()) {
+            // No reset gives it back: with Docker's own file, the host could not join again.
+            ops.add(OriginalFiles.written(ContainerdConfig.PATH + ".before-kha", own, Secret.of(ownText), fleet));
+        }
+        ops.addAll(access.configuration(seen, configuration));
         ops.addAll(access.proxyFiles(seen));
         ops.addAll(NeededOps.removed(seen, ProxyFiles.dropInPath(ContainerRuntime.docker())));
         ops.addAll(new DockerLogins(cluster).removed(seen));
