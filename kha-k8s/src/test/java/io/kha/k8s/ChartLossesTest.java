@@ -190,6 +190,18 @@ class ChartLossesTest extends WithSnapshots {
     }
 
     @Test
+    void aWorkloadThatCannotBeChangedIntoItsSuccessorIsMadeAnew() {
+        apply(kha.plan(with(chart("1.0.0", DEPLOYMENT))));
+        var first = uids(WEB);
+        var other = DEPLOYMENT.replace("app: web", "app: other");
+        Converged.to(kha, with(Manifests.of("web", other)));
+        var second = uids(WEB);
+        assertNotEquals(first, second, "a selector cannot be changed");
+        Converged.to(kha, with(chart("2.0.0", other.replace("name: app", "name: server"))));
+        assertNotEquals(second, uids(WEB), "Helm would leave the old container beside the new one");
+    }
+
+    @Test
     void objectsMoveFromManifestsToAChart_andOnToARenamedOne() {
         apply(kha.plan(with(Manifests.of("shop", String.join("---\n", SPACE, DEPLOYMENT, SECRET, CLAIM)))));
         var before = uids(WEB, CLAIMS + "/data");

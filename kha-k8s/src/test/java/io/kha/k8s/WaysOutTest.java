@@ -9,6 +9,7 @@ import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Loss;
 import io.kha.Outcome;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -34,19 +35,19 @@ class WaysOutTest extends WithSnapshots {
     }
 
     @Test
-    void aRestoreEndsAlthoughAChartWasRenamedSinceTheBackup() throws IOException {
+    void aRestoreMovesTheObjectsOfAChartThatWasRenamedSinceTheBackup() throws IOException {
         build("units");
         var shop = chart("shop", "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}");
         apply(kha.plan(with(shop)));
         var backup = newFile();
         kha.backup(with(shop), backup);
         var today = with(shop.name("store"));
-        assertInstanceOf(Outcome.Failed.class, kha.apply(kha.restore(today, backup)));
+        apply(kha.plan(today));
+        apply(kha.restore(today, backup));
 
-        var finishing = kha.plan(today);
-        says("leaves the add-ons as they are", finishing.problems());
-        apply(finishing);
-        Converged.to(kha, today);
+        assertEquals(
+                List.of("shop"),
+                Converged.to(kha, today).destroys().stream().map(Loss::name).toList());
         assertTrue(exists("settings"));
     }
 
@@ -77,7 +78,8 @@ class WaysOutTest extends WithSnapshots {
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.restore(today, backup)));
 
         var finishing = kha.plan(today);
-        assertFalse(finishing.diff().contains("helm upgrade"), finishing::diff);
+        says("leaves the add-ons as they are", finishing.problems());
+        assertFalse(finishing.diff().matches("(?s).*(helm upgrade|render the chart).*"), finishing::diff);
         apply(finishing);
         assertFalse(host(0).file("/var/lib/kha/unfinished-restore").exists());
     }

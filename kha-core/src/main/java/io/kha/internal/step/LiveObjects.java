@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Loss;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /** Looks objects of any kind up in the API, and follows their owners. What the API does not answer is an {@link UnknownRead}. */
 public record LiveObjects(Seen api) {
@@ -87,6 +89,36 @@ public record LiveObjects(Seen api) {
                         step,
                         "the claim is deleted with its owner " + owners(claim).get(0).kind + "/"
                                 + owners(claim).get(0).name + ", and its volume may be too"))
+                .toList();
+    }
+
+    /**
+     * The volume claims that a StatefulSet with {@code whenScaled: Delete} loses if it gets this first ordinal and this number of replicas.
+     *
+     * @param json the StatefulSet as the API has it
+     */
+    public List<Loss> claimsScaledAway(String json, long first, long replicas, String step) {
+        var set = JsonTrees.orMissing(json);
+        var name = set.at("/metadata/name").asText();
+        long from = set.at("/spec/ordinals/start").asLong();
+        var claims = LongStream.range(from, from + set.at("/spec/replicas").asLong(1))
+                .filter(ordinal -> ordinal < first || ordinal >= first + replicas)
+                .boxed()
+                .flatMap(ordinal -> Lists.stream(set.at("/spec/volumeClaimTemplates"))
+                        .map(template -> template.at("/metadata/name").asText() + "-" + name + "-" + ordinal))
+                .map(claim -> new Name(
+                        "v1",
+                        "PersistentVolumeClaim",
+                        set.at("/metadata/namespace").asText(),
+                        claim));
+        return of(claims.toList()).keySet().stream()
+                .map(claim -> Loss.of(
+                        Loss.OBJECT,
+                        Fleet.API.name(),
+                        claim.namespace + "/" + claim.kind + "/" + claim.name,
+                        step,
+                        "the claim is deleted, and its volume may be too, because the StatefulSet " + name
+                                + " loses its pod and has whenScaled: Delete"))
                 .toList();
     }
 

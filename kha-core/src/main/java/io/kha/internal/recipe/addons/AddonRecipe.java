@@ -54,8 +54,8 @@ public final class AddonRecipe {
                 Lists.concat(JOINED, ids(all.subList(0, deleting))),
                 List.of(
                         Placement.on(masters, new HelmPlaced()),
-                        Placement.on(masters, new ChartsRendered()),
-                        Placement.on(masters, new ObjectsMoved())));
+                        Placement.on(masters, new ChartsRendered(false)),
+                        Placement.on(masters, new ObjectsMoved(false))));
         if (deleting < nodes) {
             all.set(deleting, all.get(deleting).after(StepId.CHARTS_RENDERED.id(), StepId.CHARTS_OBJECTS_MOVED.id()));
         }
@@ -109,6 +109,20 @@ public final class AddonRecipe {
         return Charts.of(fleet.cluster()).stream()
                 .anyMatch(chart -> chart.name().equals(name)
                         && ChartState.upgraded(chart, fleet).isPresent());
+    }
+
+    /** One of the two steps that move objects into charts, for a restore: the backup may have a chart under an earlier name. */
+    public static Placement movingInRestore(Placement p) {
+        return new Placement(
+                p.step() instanceof ChartsRendered
+                        ? new ChartsRendered(true)
+                        : p.step() instanceof ObjectsMoved ? new ObjectsMoved(true) : p.step(),
+                Where.when(
+                        cluster -> !Charts.of(cluster).isEmpty(),
+                        cluster -> List.copyOf(p.where().apply(cluster))),
+                p.after(),
+                p.rolling(),
+                p.gate());
     }
 
     private static List<Placement> beforeNodes(Cluster cluster, @Nullable ClusterApi api) {

@@ -3,18 +3,18 @@ package io.kha.internal.recipe.addons;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Loss;
-import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.LiveObjects;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What Helm would delete, and what Kubernetes would delete after it. Each method takes a fleet without planned changes. */
@@ -24,11 +24,25 @@ final class ChartLosses {
     /** The objects of a revision that Helm must not delete: those with data, those of manifests, and those that were there before kha. */
     static Stream<ChartObject> spared(Revision revision, Fleet now) {
         var others = new ArrayList<>(Purge.objects(now));
+        others.removeAll(unfit(revision, now));
         if (!now.cluster().addons().purged().contains(revision.name())) {
             revision.beforeKha(now).ifPresent(found -> found.objects().forEach(others::add));
         }
         var shared = ChartObject.among(revision.objects().toList(), others, now);
         return revision.objects().filter(object -> object.holdsData() || shared.contains(object));
+    }
+
+    /** The objects of manifests that a release's cannot be changed into. Helm deletes its own, and they are made anew. */
+    private static Set<ChartObject> unfit(Revision revision, Fleet now) {
+        var given = new HashMap<ChartObject, JsonNode>();
+        Purge.documents(now.cluster())
+                .forEach(each -> given.put(ChartObject.of(each.getValue(), "default"), each.getValue()));
+        var live = ChartObject.live(
+                ChartObject.among(given.keySet(), revision.objects().toList(), now), now);
+        live.entrySet()
+                .removeIf(each -> Move.isOfManifests(each.getValue())
+                        || Move.fits(each.getKey(), Objects.requireNonNull(given.get(each.getKey())), each.getValue()));
+        return live.keySet();
     }
 
     /** The objects that go when a release is uninstalled, as the API has them. */
@@ -84,12 +98,8 @@ final class ChartLosses {
             var earlier = before.stream().flatMap(revision -> revision.documents()
                     .filter(each -> ChartObject.of(each, chart.namespace()).equals(object)));
             boolean hadReplicas = earlier.anyMatch(each -> each.path("spec").hasNonNull("replicas"));
-            scaledDown(live, Objects.requireNonNull(given.get(object)).path("spec"), hadReplicas, now)
-                    .forEach(claim -> losses.add(loss(
-                            claim.toString(),
-                            step,
-                            "the claim is deleted, and its volume may be too: " + object
-                                    + " gets fewer replicas, and has whenScaled: Delete")));
+            losses.addAll(
+                    scaledDown(live, Objects.requireNonNull(given.get(object)).path("spec"), hadReplicas, step, now));
         });
         return losses;
     }
@@ -102,24 +112,16 @@ final class ChartLosses {
     }
 
     /** Helm leaves a field that neither revision has, and removes one that only the old one had. */
-    private static List<ChartObject> scaledDown(JsonNode live, JsonNode next, boolean hadReplicas, Fleet now) {
+    private static List<Loss> scaledDown(JsonNode live, JsonNode next, boolean hadReplicas, String step, Fleet now) {
         var policy = "/persistentVolumeClaimRetentionPolicy/whenScaled";
         var spec = live.path("spec");
-        int first = spec.at("/ordinals/start").asInt();
-        int replicas = spec.path("replicas").asInt(1);
-        int nextFirst = next.at("/ordinals/start").asInt();
-        int nextEnd = nextFirst + next.path("replicas").asInt(hadReplicas ? 1 : replicas);
-        if (!next.at(policy).asText(spec.at(policy).asText()).equals("Delete")) {
-            return List.of();
-        }
-        var namespace = live.at("/metadata/namespace").asText();
-        var claims = IntStream.range(first, first + replicas)
-                .filter(ordinal -> ordinal < nextFirst || ordinal >= nextEnd)
-                .boxed()
-                .flatMap(ordinal -> Lists.stream(spec.path("volumeClaimTemplates"))
-                        .map(template -> ApiLists.name(template) + "-" + ApiLists.name(live) + "-" + ordinal))
-                .map(name -> new ChartObject("v1", ChartObject.CLAIM, namespace, name));
-        return List.copyOf(ChartObject.live(claims.toList(), now).keySet());
+        int replicas = next.path("replicas")
+                .asInt(hadReplicas ? 1 : spec.path("replicas").asInt(1));
+        return next.at(policy).asText(spec.at(policy).asText()).equals("Delete")
+                ? new LiveObjects(now.seen(Fleet.API))
+                        .claimsScaledAway(
+                                live.toString(), next.at("/ordinals/start").asInt(), replicas, step)
+                : List.of();
     }
 
     private static Loss loss(String name, String step, String what) {

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.addons;
 
+import io.kha.internal.model.Charts;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
@@ -13,8 +14,14 @@ import java.util.List;
 
 /** {@code charts/rendered}: if objects may move into charts, it is known which objects these give, before anything is deleted. */
 final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
-    ChartsRendered() {
+    private static final String WHY = "objects of other add-ons may move into them";
+
+    private final boolean inRestore;
+
+    /** @param inRestore whether the releases are a backup's. No plan knows them, and none is uninstalled, so a rendering may fail */
+    ChartsRendered(boolean inRestore) {
         super(StepId.CHARTS_RENDERED, "the objects of changed charts are known", List.of(Read.file(Helm.PROGRAM)));
+        this.inRestore = inRestore;
     }
 
     @Override
@@ -22,18 +29,23 @@ final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
         if (!Helm.runsOn(seen.host(), fleet)) {
             return Decision.satisfied();
         }
-        var now = PlannedFleet.unchanged(fleet);
+        var now = inRestore ? fleet : PlannedFleet.unchanged(fleet);
         return Decision.of(
-                "objects of other add-ons may move into them",
-                Move.rendering(now).stream()
+                WHY,
+                Move.rendering(now).map(mode -> inRestore ? Rendering.Mode.TRY : mode).stream()
                         .flatMap(mode -> ChartState.due(now).stream()
                                 .flatMap(chart -> Rendering.needed(chart, mode, seen, fleet).stream()))
                         .toList());
     }
 
-    /** Without the API, a plan deletes nothing either. */
+    /** Without the API, an ordinary plan deletes nothing either. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return Decision.satisfied();
+        return Decision.of(
+                WHY,
+                Charts.of(fleet.cluster()).stream()
+                        .filter(chart -> inRestore)
+                        .flatMap(chart -> Rendering.ops(chart, Rendering.Mode.TRY, seen, fleet).stream())
+                        .toList());
     }
 }

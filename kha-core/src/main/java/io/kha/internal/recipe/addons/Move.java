@@ -22,7 +22,7 @@ import java.util.Optional;
  * @param done whether the object is marked as the chart's
  */
 record Move(ChartObject object, Chart to, boolean kept, boolean done) {
-    /** An object with other values in these cannot be changed into the chart's. It is deleted, and made anew. */
+    /** An object with other values in these cannot be changed into its new owner's. It is deleted, and made anew. */
     private static final List<String> IMMUTABLE = List.of(
             "/spec/selector/matchLabels",
             "/spec/serviceName",
@@ -66,7 +66,7 @@ record Move(ChartObject object, Chart to, boolean kept, boolean done) {
         return dropped;
     }
 
-    private static boolean isOfManifests(JsonNode live) {
+    static boolean isOfManifests(JsonNode live) {
         return live.at("/metadata/annotations").has("io.kha/digest");
     }
 
@@ -98,13 +98,24 @@ record Move(ChartObject object, Chart to, boolean kept, boolean done) {
         return moves;
     }
 
-    private static boolean fits(ChartObject object, JsonNode given, JsonNode live) {
+    /** Helm and server-side apply both leave what the new owner does not give, so a container of another name would run beside its successor. */
+    static boolean fits(ChartObject object, JsonNode given, JsonNode live) {
         return !object.kind().equals("Job")
+                && (containers(given).isEmpty() || containers(given).containsAll(containers(live)))
                 && IMMUTABLE.stream()
                         .allMatch(field -> given.at(field).isObject()
                                 ? given.at(field).equals(live.at(field))
-                                : given.at(field)
-                                        .asText("")
-                                        .equals(live.at(field).asText("")));
+                                : !given.at(field).isTextual()
+                                        || given.at(field)
+                                                .asText()
+                                                .equals(live.at(field).asText()));
+    }
+
+    private static List<String> containers(JsonNode workload) {
+        var spec = workload.path("spec");
+        return Lists.stream(
+                        (spec.has("jobTemplate") ? spec.at("/jobTemplate/spec") : spec).at("/template/spec/containers"))
+                .map(container -> container.path("name").asText())
+                .toList();
     }
 }

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.addons;
 
+import io.kha.Chart;
+import io.kha.internal.model.Charts;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
@@ -12,13 +14,18 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /** {@code charts/objects-moved}: the objects that move into a chart are marked as its release's, so that nothing deletes or refuses them. */
 final class ObjectsMoved extends FixedReadsStep implements MaintenanceStep {
-    ObjectsMoved() {
+    private final boolean inRestore;
+
+    /** @param inRestore whether the releases are a backup's, which no plan knows */
+    ObjectsMoved(boolean inRestore) {
         super(StepId.CHARTS_OBJECTS_MOVED, "objects move into charts", List.of(Read.file(Helm.PROGRAM)));
+        this.inRestore = inRestore;
     }
 
     @Override
@@ -27,13 +34,13 @@ final class ObjectsMoved extends FixedReadsStep implements MaintenanceStep {
             return Decision.satisfied();
         }
         var now = PlannedFleet.unchanged(fleet);
+        var due = ChartState.due(inRestore ? fleet : now);
         var moves = Move.all(fleet);
-        var due = ChartState.due(now);
         var unreadable = due.stream()
                 .flatMap(chart ->
                         Rendering.of(chart, Rendering.Mode.CLIENT, now).flatMap(Rendering::unreadable).stream())
                 .findFirst();
-        if (unreadable.isPresent() && Move.rendering(now).equals(Optional.of(Rendering.Mode.CLIENT))) {
+        if (unreadable.isPresent() && !inRestore && Move.rendering(now).equals(Optional.of(Rendering.Mode.CLIENT))) {
             return Decision.refused(
                     "addons",
                     "kha cannot tell which of the dropped objects move into a chart, because " + unreadable.get(),
@@ -52,16 +59,21 @@ final class ObjectsMoved extends FixedReadsStep implements MaintenanceStep {
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        if (inRestore) {
+            return most("the backup may have a chart's objects in another add-on", Charts.of(fleet.cluster()));
+        }
         return ChartsRemoved.asNow(
                 fleet,
                 now -> Move.rendering(now).isEmpty()
                         ? Decision.satisfied()
-                        : Decision.change(
-                                "an object that one of the charts gives is not deleted, even if the plan lists it",
-                                Lists.with(
-                                        ChartState.due(now).stream()
-                                                .<Op>map(chart -> Helm.anyObjects("give"))
-                                                .toList(),
-                                        Helm.anyObjects("keep"))));
+                        : most(
+                                "an object that one of the charts gives stays although the plan lists it, unless it cannot be changed into the chart's",
+                                ChartState.due(now)));
+    }
+
+    private static Decision most(String reason, List<Chart> charts) {
+        return Decision.change(
+                reason,
+                Lists.with(Collections.<Op>nCopies(charts.size(), Helm.anyObjects("give")), Helm.anyObjects("keep")));
     }
 }

@@ -105,9 +105,8 @@ public final class Purge {
                         "take its add-on out of purge; or first apply a definition in which nothing else uses the kind");
     }
 
-    /** The objects of the definition's manifests and of those that it keeps, each with its owner. */
-    static List<Map.Entry<String, ChartObject>> manifests(Fleet fleet) {
-        var cluster = fleet.cluster();
+    /** The objects of the definition's manifests as these have them, each with its owner. */
+    static Stream<Map.Entry<String, JsonNode>> documents(Cluster cluster) {
         var texts = new TreeMap<>(Map.of(
                 "the pods' network", cluster.network().manifest().orElse(""),
                 "the cloud's controller", ClusterApi.cloudManifest(cluster)));
@@ -116,10 +115,17 @@ public final class Purge {
                 texts.put(given.name(), given.text());
             }
         }
-        var all = new ArrayList<Map.Entry<String, ChartObject>>();
-        texts.forEach((owner, text) -> YamlTrees.ifReadable(text).stream()
+        return texts.entrySet().stream().flatMap(text -> YamlTrees.ifReadable(text.getValue()).stream()
                 .flatMap(ChartObject::unlisted)
-                .forEach(object -> all.add(Map.entry(owner, ChartObject.of(object, "default")))));
+                .map(object -> Map.entry(text.getKey(), object)));
+    }
+
+    /** The objects of the definition's manifests and of those that it keeps, each with its owner. */
+    private static List<Map.Entry<String, ChartObject>> manifests(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var all = new ArrayList<Map.Entry<String, ChartObject>>();
+        documents(cluster)
+                .forEach(each -> all.add(Map.entry(each.getKey(), ChartObject.of(each.getValue(), "default"))));
         FoundAddons.objects(PlannedFleet.unchanged(fleet).seen(Fleet.API))
                 .filter(noted -> cluster.addons().kept().contains(noted.addon()))
                 .forEach(noted -> all.add(Map.entry(noted.addon(), object(noted))));

@@ -91,27 +91,8 @@ final class Dependents {
         }
         var replicas = after(wanted, there, dropped, "replicas");
         long first = after(wanted, there, dropped, "ordinals", "start").number();
-        long end = first + (replicas.has() ? replicas.number() : 1);
-        long from = there.number("spec", "ordinals", "start");
-        var names = new HashSet<String>();
-        for (long i = from; i < from + there.number("spec", "replicas"); i++) {
-            for (var template : i >= first && i < end
-                    ? List.<Doc>of()
-                    : there.at("spec", "volumeClaimTemplates").items()) {
-                names.add(template.name() + "-" + there.name() + "-" + i);
-            }
-        }
-        var claims = "/api/v1/namespaces/" + there.text("metadata", "namespace") + "/persistentvolumeclaims";
-        return (names.isEmpty() ? List.<Doc>of() : items(api, claims))
-                .stream()
-                        .filter(claim -> names.contains(claim.name()))
-                        .map(claim -> loss(
-                                "PersistentVolumeClaim",
-                                claim,
-                                step,
-                                "the claim is deleted, and its volume may be too, because the StatefulSet "
-                                        + there.name() + " loses its pod and has whenScaled: Delete"))
-                        .toList();
+        return new LiveObjects(api)
+                .claimsScaledAway(there.toString(), first, replicas.has() ? replicas.number() : 1, step);
     }
 
     /** A field of the spec after an apply. */

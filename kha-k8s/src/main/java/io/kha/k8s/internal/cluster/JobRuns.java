@@ -28,8 +28,16 @@ final class JobRuns {
         return Optional.ofNullable(Records.all(api).get(name(path)));
     }
 
-    /** What an add-on's Job without a record counts as having run with: to run it a second time would do more harm. */
-    static List<String> presumed(Desired job, Seen api) {
+    /** The lines of a Job's record, or those that it counts as having. */
+    static List<String> runs(Desired job, Seen api) {
+        return of(job.path(), api).orElseGet(() -> presumed(job, api));
+    }
+
+    /**
+     * Earlier versions of kha noted no runs. A Job that they have noted for an add-on counts as having run. That of a network or a cloud's
+     * controller cannot be told from a new one, but they started it with each change of its manifest, so it bears another run.
+     */
+    private static List<String> presumed(Desired job, Seen api) {
         return !Installed.in(api).containsKey(Kinds.identity(job.path()))
                 ? List.of(job.path())
                 : List.of(
@@ -40,9 +48,8 @@ final class JobRuns {
     }
 
     static Op started(Desired job, Seen api, Cluster cluster) {
-        var before = of(job.path(), api);
-        var lines = Lists.with(before.orElseGet(() -> presumed(job, api)), job.digest());
-        return write(job.path(), lines.stream().distinct().toList(), before.isPresent(), cluster);
+        var lines = Lists.with(runs(job, api), job.digest()).stream().distinct().toList();
+        return write(job.path(), lines, of(job.path(), api).isPresent(), cluster);
     }
 
     /** Without lines the record is deleted. */

@@ -98,7 +98,7 @@ final class Manifest extends ApiStep implements Destructive {
                 desired(cluster), cluster.masters().get(0).address().contains(":"));
     }
 
-    /** Where a given manifest came from, and its digest; empty for kha's own. */
+    /** Where a given manifest came from, and its digest unless guesses of a Secret could be tried against that; empty for kha's own. */
     private String origin(Cluster cluster) {
         var cloud = cluster.cloudProvider().filter(provider -> step == StepId.CLOUD_CONTROLLER);
         var source = cloud.map(CloudProvider::controllerSource)
@@ -107,8 +107,10 @@ final class Manifest extends ApiStep implements Destructive {
                 .or(() -> cluster.network()
                         .manifest()
                         .filter(given -> step == StepId.NETWORK_MANIFEST || step == StepId.NETWORK_FLANNEL))
-                .map(given -> (source.isEmpty() ? "the given manifest" : source) + " (sha256 "
-                        + Digests.sha256(given.getBytes(StandardCharsets.UTF_8)) + "): ")
+                .map(given -> (source.isEmpty() ? "the given manifest" : source)
+                        + (desired(cluster).stream().anyMatch(Desired::isSecret)
+                                ? ": "
+                                : " (sha256 " + Digests.sha256(given.getBytes(StandardCharsets.UTF_8)) + "): "))
                 .orElse("");
     }
 

@@ -34,18 +34,9 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
     /** The objects that are absent or were made from another manifest. A Job that deletes itself is due once for each content. */
     List<Desired> due() {
         Doc.ask(api, all.stream().map(Desired::path).toList());
-        var changed = all.stream().filter(each -> !each.is(there(each))).toList();
-        boolean onlyJobsAreGone = changed.size() < all.size()
-                && changed.stream()
-                        .allMatch(each -> each.passing() && !there(each).has());
         return all.stream()
-                .filter(each -> !each.passing()
-                        ? !each.is(there(each))
-                        : JobRuns.of(each.path(), api)
-                                .map(runs -> !runs.contains(each.digest()))
-                                .orElseGet(() -> addon
-                                        ? !JobRuns.presumed(each, api).contains(each.digest())
-                                        : changed.contains(each) && !onlyJobsAreGone))
+                .filter(each ->
+                        each.passing() ? !JobRuns.runs(each, api).contains(each.digest()) : !each.is(there(each)))
                 .toList();
     }
 

@@ -45,7 +45,7 @@ final class ManifestsNoted extends ApiStep {
         // First, because a Job that the record has and that has none of its own counts as having run.
         for (var job : jobs(cluster)) {
             if (JobRuns.of(job.path(), seen).isEmpty()) {
-                var runs = JobRuns.presumed(job, seen);
+                var runs = JobRuns.runs(job, seen);
                 ops.add(JobRuns.write(job.path(), runs, false, cluster));
                 if (runs.contains(job.digest())) {
                     reasons.add(job.name() + " is from an earlier version of kha, and counts as having run");

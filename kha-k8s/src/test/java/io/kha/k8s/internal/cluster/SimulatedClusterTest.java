@@ -129,6 +129,20 @@ class SimulatedClusterTest {
                     .at("env")
                     .items();
             assertEquals("10.244.0.0/16", env.get(0).text("value"));
+
+            var job =
+                    "---\n{apiVersion: batch/v1, kind: Job, metadata: {name: new}, spec: {ttlSecondsAfterFinished: 1}}\n";
+            var more = cluster.with(c -> c.network(Cni.manifest("10.244.0.0/16", calico + job)));
+            kha.apply(kha.plan(more)).orThrow();
+            assertEquals(
+                    200,
+                    fleet.ask("DELETE", "/apis/batch/v1/namespaces/default/jobs/new", "", "")
+                            .status());
+            assertTrue(kha.plan(more).isUpToDate());
+
+            var secret = "---\n{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {key: short}}\n";
+            var hidden = kha.plan(cluster.with(c -> c.network(Cni.manifest("10.244.0.0/16", calico + secret))));
+            assertTrue(hidden.diff().contains("the given manifest: Secret"), hidden::diff);
         }
     }
 
