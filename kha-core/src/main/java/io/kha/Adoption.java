@@ -22,7 +22,17 @@ final class Adoption {
             return recorded.get();
         }
         requireApi.run();
-        var found = new AdoptionRun(resources.engine(), entry).run();
+        AdoptionRun.Result found;
+        try {
+            found = new AdoptionRun(resources.engine(), entry).run();
+        } catch (KhaException e) {
+            throw last.map(revision -> new KhaException(
+                            "the definition of revision " + revision.number() + " needs " + needs(revision)
+                                    + ": take it from the cluster's history, and provide that. The hosts alone do not give one: "
+                                    + e.getMessage(),
+                            e))
+                    .orElse(e);
+        }
         var better = last.map(revision -> Problem.warning(
                 "history",
                 "this definition is read from the hosts, because that of revision " + revision.number() + " needs "

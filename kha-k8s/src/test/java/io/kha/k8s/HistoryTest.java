@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.ConfigFile;
 import io.kha.Definition;
 import io.kha.Endpoint;
 import io.kha.Etcd;
@@ -20,6 +21,7 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Revision;
+import io.kha.Secret;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.testing.Fault;
 import java.io.IOException;
@@ -203,6 +205,12 @@ class HistoryTest extends WithSeededHosts {
         assertEquals(cluster, found);
         var plan = kha.plan(found);
         assertTrue(plan.isUpToDate() && !plan.updatesHistory(), plan::diff);
+
+        var key = ConfigFile.secret(Secret.of("sesame"));
+        kha.apply(kha.plan(cluster.with(c -> c.system(s -> s.file("/etc/own.key", key)))))
+                .orThrow();
+        var refused = assertThrows(KhaException.class, () -> kha.adopt(m1));
+        assertTrue(refused.getMessage().contains("take it from the cluster's history"), refused::getMessage);
     }
 
     @Test

@@ -103,7 +103,7 @@ final class Planner {
                                 "kha cannot tell what the step destroys: " + u.getMessage(),
                                 Remedies.of(u) + ", then plan again")));
         steps.clear();
-        named.forEach(step -> steps.add(step.destroys() ? step : StepLosses.with(step, unexplained(step))));
+        named.forEach(step -> steps.add(StepLosses.with(step, Lists.concat(StepLosses.of(step), unexplained(step)))));
     }
 
     private List<Loss> unexplained(PlannedStep planned) {

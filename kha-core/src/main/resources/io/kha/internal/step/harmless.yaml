@@ -1,8 +1,12 @@
 # Why operations that delete or overwrite lose nothing. An operation of kha's own steps that is not listed here is in the plan's
-# `destroys`, unless its step names a loss. `*` stands for any text. An entry without `steps` holds for all steps.
+# `destroys`. `*` stands for any text. An entry without `steps` holds for all steps.
 
 - why: kha made the file, has its name on it, and can make it again from the definition and the hosts
-  ops: [write /var/lib/kha/*, write /run/kha*, write /etc/kha/*, write */kha-*, write *-kha*, write */kha.conf, write /usr/local/lib/kha/*]
+  ops: [write /run/kha*, write /etc/kha/*, write /usr/local/lib/kha/*, write /usr/local/sbin/kha-*, write /etc/kubernetes/kha-*,
+    write /etc/systemd/*kha*, write /etc/sysctl.d/*kha*, write /etc/modules-load.d/kha*, write /etc/NetworkManager/*kha*, write /etc/apt/*/kha-*,
+    write /etc/yum.repos.d/kha-*, write /etc/pki/rpm-gpg/kha-*, write /etc/cni/net.d/10-kha.conflist]
+- why: kha notes what it has done, or adds a copy under a name that is not taken
+  ops: [write /var/lib/kha/*, write */member/kha-*]
 - why: the note only says that a piece of work has not ended
   ops: [remove /var/lib/kha/unfinished-*]
 - why: the script or command only reads, waits, or adds something
@@ -80,6 +84,9 @@
     write /var/lib/kubelet/config.yaml, remove /var/lib/kha/rotation*, run rm -rf /var/lib/kha/before-kubeadm, script kubeconfig,
     script rotate-control-plane, script rotate-etcd, script rotate-kubelet, script rotate-tokens, patch */configmaps/cluster-info,
     patch */configmaps/extension-apiserver-authentication]
+- why: a key goes only after each Secret is stored with another, and a restore has the keys of its backup
+  steps: [settings/files, encryption/first, encryption/keys, encryption/rewritten, restore/keys, restore/serving, restore/undone]
+  ops: [write /etc/kubernetes/pki/kha-encryption.yaml]
 - why: each Secret is stored again as it is
   steps: [encryption/keys, encryption/rewritten]
   ops: [script rewrite-secrets]

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.engine.Stage;
-import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Harmless;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -152,12 +151,10 @@ final class StepCase {
             assertEquals(List.of(), asked, "a plan reads everything at once");
             compare(expect, planned);
             if (planned instanceof Decision.Change shown) {
-                if (!(step instanceof Destructive)) {
-                    assertEquals(
-                            List.of(),
-                            Harmless.unexplained(step, on.name(), shown.ops()),
-                            "make the step Destructive, or say in harmless.yaml why nothing is lost");
-                }
+                assertEquals(
+                        List.of(),
+                        Harmless.unexplained(step, on.name(), shown.ops()),
+                        "say in harmless.yaml why nothing is lost, or that the step names its loss");
                 var applied = decide(step, stage, on, true, asked);
                 var ops = assertInstanceOf(Decision.Change.class, applied).ops();
                 assertEquals(describe(shown.ops()), describe(ops));

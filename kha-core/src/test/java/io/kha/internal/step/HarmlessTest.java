@@ -55,8 +55,8 @@ class HarmlessTest {
     }
 
     private static final class Naming extends Silent implements Destructive {
-        Naming() {
-            super(StepId.HOST_TIME, REMOVE);
+        Naming(StepId id) {
+            super(id, REMOVE);
         }
 
         @Override
@@ -94,10 +94,17 @@ class HarmlessTest {
     }
 
     @Test
-    void aStepThatNamesItsLossNeedsNoReason() {
+    void aNamedLossCoversOnlyWhatTheTableListsForItsStep() {
         assertEquals(
                 List.of("greeting"),
-                plan(new Naming()).destroys().stream().map(Loss::kind).toList());
+                plan(new Naming(StepId.HOST_FILES)).destroys().stream()
+                        .map(Loss::kind)
+                        .toList());
+        assertEquals(
+                List.of("greeting", Loss.UNEXPLAINED),
+                plan(new Naming(StepId.HOST_TIME)).destroys().stream()
+                        .map(Loss::kind)
+                        .toList());
     }
 
     @Test
