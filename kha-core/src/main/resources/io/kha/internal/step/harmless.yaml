@@ -66,7 +66,7 @@
 
 # Keys and certificates
 - why: the step refuses a host that has other authorities or keys than the cluster's
-  steps: [pki/authorities, pki/service-accounts, pki/linked, binaries/trust, kubeadm/join, restore/keys]
+  steps: [pki/authorities, pki/service-accounts, pki/linked, binaries/trust, kubeadm/join]
   ops: [write /etc/kubernetes/pki/*, write /etc/kubernetes/kubelet.conf, run ln -sfn * /etc/kubernetes/pki]
 - why: a certificate, its key or a kubeconfig is replaced by a new one from the cluster's authorities
   steps: [pki/etcd-client, pki/etcd-members, etcd/renewed, binaries/certificates, binaries/kubeconfigs, binaries/expired, binaries/signed,
@@ -85,8 +85,11 @@
     script rotate-control-plane, script rotate-etcd, script rotate-kubelet, script rotate-tokens, patch */configmaps/cluster-info,
     patch */configmaps/extension-apiserver-authentication]
 - why: a key goes only after each Secret is stored with another, and a restore has the keys of its backup
-  steps: [settings/files, encryption/first, encryption/keys, encryption/rewritten, restore/keys, restore/serving, restore/undone]
+  steps: [settings/files, encryption/first, encryption/keys, encryption/rewritten, restore/serving, restore/undone]
   ops: [write /etc/kubernetes/pki/kha-encryption.yaml]
+- why: only those of the backup's files are written that the host lacks
+  steps: [restore/keys]
+  ops: [write *]
 - why: each Secret is stored again as it is
   steps: [encryption/keys, encryption/rewritten]
   ops: [script rewrite-secrets]
@@ -137,6 +140,9 @@
   ops: [run /usr/local/sbin/kha-pod-routes]
 
 # The API
+- why: the node came with the backup, and its host is gone or was installed anew
+  steps: [restore/nodes]
+  ops: [delete /api/v1/nodes/*]
 - why: the object is kha's, or kha changes only the fields that the definition sets
   steps: [binaries/addons, network/flannel, dns/replicas, dns/settings, dns/spread, adopt/kube-proxy, kube-proxy/endpoint, kube-proxy/settings,
     cluster-info/endpoint, addons/noted, smoke/application, binaries/labels, nodes/roles, drains/paced, drains/ended, leaving/paced, reset/paced]
@@ -159,7 +165,7 @@
   steps: [leaving/drained, reset/drained, runtime/docker-proxy, settings/kubelet-state, upgrade/containerd, upgrade/host, upgrade/kubelet, upgrade/runtime]
   ops: [script drain, script uncordon, script leave-docker, script reboot-if-needed]
 - why: named
-  steps: [leaving/nodes, reset/nodes, restore/nodes, upgrade/dead-nodes, nodes/marks]
+  steps: [leaving/nodes, reset/nodes, upgrade/dead-nodes, nodes/marks]
   ops: [delete /api/v1/nodes/*, patch /api/v1/nodes/*]
 - why: named
   steps: [leaving/reset, reset/host, destroy/cluster]
