@@ -42,7 +42,10 @@ public final class Loss {
     /** A node is drained or removed, and the plan cannot tell which pods and volumes it has. The name is the host's. */
     public static final String UNKNOWN = "unknown";
 
-    /** An object of the Kubernetes API stays, but values in it are overwritten or removed. The name is as for {@link #OBJECT}. */
+    /**
+     * An object of the Kubernetes API stays, but values in it are overwritten or removed. The name is as for {@link #OBJECT}, or {@code
+     * namespace/Release/name} for the values of a chart.
+     */
     public static final String OBJECT_DATA = "object-data";
 
     /** An add-on that the definition has dropped is removed with its objects. The name is the add-on's. */

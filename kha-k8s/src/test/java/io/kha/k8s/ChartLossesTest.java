@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Addon;
 import io.kha.Addons;
 import io.kha.Chart;
@@ -14,6 +16,7 @@ import io.kha.Loss;
 import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.Secret;
 import io.kha.k8s.internal.json.Doc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -170,7 +173,12 @@ class ChartLossesTest extends WithSnapshots {
                         mail + ", {apiVersion: v1, kind: ConfigMap, name: staying}"));
 
         assertEquals(
-                List.of("shop", "shop/PersistentVolumeClaim/disk-db-0", "shop/PersistentVolumeClaim/spool"),
+                List.of(
+                        "shop",
+                        "shop/Queue/mail",
+                        "shop/StatefulSet/db",
+                        "shop/PersistentVolumeClaim/disk-db-0",
+                        "shop/PersistentVolumeClaim/spool"),
                 lost(Converged.to(kha, with())));
         assertEquals(List.of(), uids(CLAIMS + "/disk-db-0", CLAIMS + "/spool"));
         assertEquals(2, uids(CLAIMS + "/data", CLAIMS + "/shared").size());
@@ -271,10 +279,52 @@ class ChartLossesTest extends WithSnapshots {
     }
 
     @Test
-    void anEmptyFileOfValuesIsRefused() {
-        says("the file is empty", refusal(() -> with(chart("1.0.0").values(write("values.yaml", "\n")))));
-        assertTrue(kha.plan(with(chart("1.0.0").values(write("values.yaml", "{}"))))
-                .errors()
-                .isEmpty());
+    void aFileWithoutValuesIsALoss_onlyIfTheReleaseHasSome() {
+        var shop = chart("1.0.0", SECRET).secretValue("login", Secret.of("swordfish"));
+        apply(kha.plan(with(shop.values(write("values.yaml", "tag: 2\nreplicas: 3\n")))));
+        assertEquals(List.of(), lost(kha.plan(with(shop.values(write("values.yaml", "tag: 2\n"))))));
+        assertEquals(List.of("shop/Release/shop"), lost(kha.plan(with(shop.values(write("values.yaml", ""))))));
+
+        var cut = Converged.to(kha, with(shop.values(write("values.yaml", "# the shop\n"))));
+        says("the release loses replicas, tag;", cut.destroys());
+        says("chart shop values: the content has changed", cut.summary());
+        assertTrue(kha.plan(with(shop.values(write("values.yaml", "\n")))).isUpToDate());
+        var newer = chart("1.0.1", SECRET).secretValue("login", Secret.of("swordfish"));
+        assertEquals(List.of(), lost(kha.plan(with(newer.values(folder.resolve("values.yaml"))))));
+    }
+
+    @Test
+    void aDroppedSecretValueIsALoss_unlessItMovesToThePlainOnes() {
+        var shop = chart("1.0.0", SECRET);
+        apply(kha.plan(with(shop.values("password: hunter2").secretValue("db.a\\.b", Secret.of("swordfish")))));
+        assertEquals(List.of(), lost(kha.plan(with(shop.values("{password: other, db: {a.b: plain}}")))));
+
+        var dropped = Converged.to(kha, with(shop));
+        assertEquals(List.of("shop/Release/shop"), lost(dropped));
+        says("drops the secret value of db.a\\.b, password;", dropped.summary());
+        assertFalse(dropped.toJson().matches("(?s).*(swordfish|hunter2).*"));
+    }
+
+    @Test
+    void aSavedPlanOfFormat2NeedNotNameTheObjectsOfADroppedChart() throws IOException {
+        apply(kha.plan(with(chart("1.0.0", SECRET))));
+        var tree = (ObjectNode) new ObjectMapper().readTree(kha.plan(with()).toJson());
+        tree.withArray("destroys").removeIf(loss -> loss.path("kind").asText().equals(Loss.OBJECT));
+        tree.path("steps").forEach(step -> step.withArrayProperty("ops")
+                .removeIf(op -> op.at("/with/kind").asText().equals(Loss.OBJECT)));
+        says("does not name: shop/Secret/key", kha.apply(Plan.read(with(), tree.toString())));
+
+        tree.put("format", 2).remove(List.of("revision", "updatesHistory", "highlights"));
+        Built.withoutHistory(fleet);
+        apply(Plan.read(with(), tree.toString()));
+        assertEquals(List.of(), uids(KEY));
+    }
+
+    @Test
+    void aChartThatChangesItsNamespaceNamesItsObjects() {
+        var shop = chart("1.0.0", SECRET.replace(", namespace: shop", ""));
+        apply(kha.plan(with(shop)));
+        assertEquals(List.of("shop", "shop/Secret/key"), lost(Converged.to(kha, with(shop.namespace("default")))));
+        assertEquals(List.of(), uids(KEY));
     }
 }

@@ -175,7 +175,9 @@ class ChartsTest extends WithSnapshots {
         showsNoSecret(plan);
 
         plan = Converged.to(kha, cluster);
-        assertEquals(List.of("shop"), plan.destroys().stream().map(Loss::name).toList());
+        assertEquals(
+                List.of("shop", "shop/Deployment/shop"),
+                plan.destroys().stream().map(Loss::name).toList());
         showsNoSecret(plan);
         assertFalse(has(DEPLOYMENT) || has(RECORD + 2) || host(0).file(HELM).exists());
         assertTrue(has(CLAIM) && has(DEFINITIONS + "carts.example.org") && has(DEFINITIONS + "orders.example.org"));
@@ -192,6 +194,7 @@ class ChartsTest extends WithSnapshots {
         assertEquals(
                 List.of(
                         "shop",
+                        "shop/Deployment/shop",
                         "shop/PersistentVolumeClaim/data",
                         "CustomResourceDefinition/orders.example.org",
                         "CustomResourceDefinition/carts.example.org",
@@ -252,7 +255,8 @@ class ChartsTest extends WithSnapshots {
 
         var upgrade = Converged.to(kha, cluster.with(c -> c.kubernetes("1.36.2")));
         assertEquals(
-                List.of("store"), upgrade.destroys().stream().map(Loss::name).toList());
+                List.of("store", "shop/Deployment/store"),
+                upgrade.destroys().stream().map(Loss::name).toList());
         assertTrue(has(CLAIM) && has(volume) && has(DEFINITIONS + "orders.example.org"));
     }
 
@@ -298,7 +302,7 @@ class ChartsTest extends WithSnapshots {
         var dropping = found.with(c -> c.addons(Addons.none().keep("map", "shpo")));
         says("no add-on shpo; it has map, shop", kha.plan(dropping).problems());
         assertEquals(
-                List.of("shop"),
+                List.of("shop", "shop/Deployment/shop"),
                 kha.plan(dropping).destroys().stream().map(Loss::name).toList());
         plan = kha.plan(found.with(c -> c.addons(helm.install(List.of(shop)).keep("map"))));
         assertTrue(plan.isUpToDate(), plan::diff);

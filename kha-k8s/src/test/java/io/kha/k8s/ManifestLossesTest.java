@@ -107,6 +107,16 @@ class ManifestLossesTest {
     }
 
     @Test
+    void theSummaryNamesWhatAManifestThatIsCutShortRemoves() {
+        apply(MAP.formatted("a: x, b: x"));
+        assertEquals(
+                PLAIN.warnings(), kha.plan(with(MAP.formatted("a: z, b: x"))).problems());
+        var cut = kha.plan(with(MAP.replace(", data: {%s}", "")));
+        says(cut.summary(), "ConfigMap app loses data.a, data.b");
+        assertEquals(List.of(), lost(cut));
+    }
+
+    @Test
     void overwritingSomebodysSecretIsALoss_andItIsGivenBack() {
         send("POST", CORE + "secrets", "{kind: Secret, metadata: {name: app}, data: {password: cmVhbA==}}");
         var taking = apply(SECRET.formatted("password: changeme, extra: more"));

@@ -65,7 +65,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
             Optional.ofNullable(inventory.programs().get(Charts.ARCHIVE + chart.name()))
                     .filter(archive -> chart.path().isPresent())
                     .ifPresent(archive -> all.put("addons." + chart.name(), digest(archive)));
-            if (!chart.values().isEmpty()) {
+            if (!chart.values().isEmpty() || !chart.valuesSource().isEmpty()) {
                 all.put("addons." + chart.name() + ".values", digest(Content.of(ChartValues.json(chart.values()))));
             }
         }

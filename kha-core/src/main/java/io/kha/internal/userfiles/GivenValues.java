@@ -35,11 +35,6 @@ public record GivenValues(String source, Map<String, Object> tree, String troubl
     public static GivenValues read(Path file) {
         var source = Objects.requireNonNull(file, "values").toAbsolutePath().toString();
         var given = GivenFile.read(file).asText(file);
-        if (given.trouble().isEmpty()
-                && GivenText.of(given.bytes()).isBlank()) { // the release would lose all its values
-            return new GivenValues(
-                    source, Map.of(), "the file is empty: " + file + " (for no values, write {} into it)");
-        }
         return given.trouble().isEmpty()
                 ? parsed(source, GivenText.of(given.bytes()))
                 : new GivenValues(source, Map.of(), given.trouble());

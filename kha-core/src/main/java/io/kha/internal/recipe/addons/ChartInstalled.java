@@ -56,7 +56,7 @@ final class ChartInstalled extends NamedStep implements Destructive {
                     "the chart " + chart.name() + " is not rendered, so kha cannot tell what its upgrade deletes",
                     "plan again, with the step " + StepId.CHART_RENDERED.ofAddon(chart.name()) + " in the recipe"));
         }
-        var losses = ChartLosses.of(chart, id(), PlannedFleet.unchanged(fleet));
+        var losses = lost(PlannedFleet.unchanged(fleet));
         var named = named(losses, fleet).stream().map(Loss::name).toList();
         var unnamed = losses.stream()
                 .map(Loss::name)
@@ -73,6 +73,10 @@ final class ChartInstalled extends NamedStep implements Destructive {
                                 "check that the chart and its values are whole; if they are, plan again: the new plan lists this among what it destroys"));
     }
 
+    private List<Loss> lost(Fleet now) {
+        return Lists.concat(DroppedValues.of(chart, id(), now), ChartLosses.of(chart, id(), now));
+    }
+
     private record Named(String chart) {}
 
     /** The losses as they were when this run first asked. An apply does that at its start, and ends unless its plan names them. */
@@ -83,7 +87,7 @@ final class ChartInstalled extends NamedStep implements Destructive {
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
         try {
-            return named(ChartLosses.of(chart, id(), fleet), fleet);
+            return named(lost(fleet), fleet);
         } catch (UnknownRead unknown) {
             if (unknown.why() == UnknownRead.Why.UNASKED) {
                 throw unknown;

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** How a release differs from its chart in the definition. Says nothing of a secret value but its key. */
@@ -129,11 +130,7 @@ final class ChartState {
                             : (Shown.plain(version(chart, fleet)) + " (" + origin(chart, fleet) + ")").strip()));
         }
         var secret = new HashSet<>(chart.secretValues().keySet());
-        if (ours) {
-            YamlTrees.ifReadable("keys: " + noted[1])
-                    .forEach(list -> list.path("keys").forEach(key -> secret.add(key.asText())));
-        }
-        secret.addAll(ChartValues.secretKeys(deployed.values()));
+        secret.addAll(secretKeys(deployed));
         var hidden = ChartValues.leaves(ChartValues.secret(chart, fleet.cluster()));
         var before = ChartValues.leaves(deployed.values());
         var after = ChartValues.leaves(ChartValues.of(chart, fleet.cluster()));
@@ -153,6 +150,17 @@ final class ChartState {
                     + (lines.size() > MANY ? ", and " + (lines.size() - MANY) + " more" : ""));
         }
         return reasons;
+    }
+
+    /** The keys of a revision's values that were given as secret, or look so. */
+    static Set<String> secretKeys(Revision revision) {
+        var keys = new TreeSet<>(ChartValues.secretKeys(revision.values()));
+        var noted = revision.description().split(SECRET, 2);
+        if (noted.length == 2 && noted[0].startsWith(MADE)) {
+            YamlTrees.ifReadable("keys: " + noted[1])
+                    .forEach(list -> list.path("keys").forEach(key -> keys.add(key.asText())));
+        }
+        return keys;
     }
 
     private static String shown(JsonNode value, boolean secret) {

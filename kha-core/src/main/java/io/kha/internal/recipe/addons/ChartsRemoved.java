@@ -114,8 +114,8 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
         var api = Fleet.API.name();
         for (var last : dropped(fleet)) {
             var purged = purged(last, fleet);
-            var going = ChartLosses.uninstalled(last, Move.all(fleet), fleet).values();
-            var owned = ChartLosses.claims(going, id(), fleet).stream()
+            var going = ChartLosses.uninstalled(last, Move.all(fleet), fleet);
+            var owned = ChartLosses.claims(going.values(), id(), fleet).stream()
                     .filter(claim -> purged.stream().map(ChartObject::toString).noneMatch(claim.name()::equals))
                     .toList();
             var staying = "; its CRDs, namespaces and " + (owned.isEmpty() ? "" : "other ") + "volume claims stay";
@@ -126,6 +126,12 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                     StepId.CHARTS_REMOVED.id(),
                     "the release in the namespace " + last.namespace() + " is uninstalled"
                             + (purged.isEmpty() ? staying : "")));
+            going.forEach((object, live) -> losses.add(Loss.of(
+                    Loss.OBJECT,
+                    api,
+                    live.at("/metadata").has("namespace") ? object.toString() : object.kind() + "/" + object.name(),
+                    id(),
+                    "deleted with the release " + last.name() + ", unless it moves to another chart")));
             losses.addAll(owned);
             purged.forEach(object -> losses.add(object.loss(api, StepId.CHARTS_REMOVED.id())));
         }

@@ -7,6 +7,7 @@ import io.kha.Loss;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Reviewer;
 import io.kha.step.Cells;
 import io.kha.step.Check;
 import io.kha.step.Decision;
@@ -58,7 +59,7 @@ public final class OlderApi {
 
     /** The placement of a step whose requests suit the release of each cluster. */
     public static Placement of(Placement placement) {
-        if (placement.step() instanceof MaintenanceStep) {
+        if (placement.step() instanceof MaintenanceStep || placement.step() instanceof Reviewer) {
             return placement; // these are for releases that have today's names, and the engine asks for their type
         }
         return new Placement(

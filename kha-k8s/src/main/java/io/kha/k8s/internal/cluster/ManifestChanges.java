@@ -87,6 +87,22 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
         return ManagedFields.dropped(Doc.parse(desired.body()), there(desired));
     }
 
+    /** The objects that lose more than metadata, each with those fields. A Secret's keys are a loss, and are not shown. */
+    List<String> shrinking() {
+        var all = new ArrayList<String>();
+        for (var each : due()) {
+            var fields = dropped(each).stream()
+                    .filter(field -> !each.isSecret() && !field.get(0).equals("f:metadata"))
+                    .map(field -> ManagedFields.name(field, Doc.parse(each.body())))
+                    .distinct()
+                    .toList();
+            if (!fields.isEmpty()) {
+                all.add(each.name() + " loses " + Lists.few(fields));
+            }
+        }
+        return all;
+    }
+
     /** What an object had before kha came. Only asked for if it loses fields. */
     private Doc copy(Desired desired) {
         return !addon || dropped(desired).isEmpty()

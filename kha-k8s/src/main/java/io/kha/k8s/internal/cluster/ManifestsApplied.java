@@ -4,8 +4,10 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Loss;
 import io.kha.Manifests;
+import io.kha.Problem;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.k8s.internal.objects.Kinds;
@@ -19,6 +21,7 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** {@code manifests/NAME}: each object of an add-on that is missing, or was made from another manifest, is applied. */
@@ -84,6 +87,21 @@ final class ManifestsApplied extends ApiStep implements Destructive {
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
         return changes(seen, fleet).losses(id());
+    }
+
+    /** Names the fields that the plan takes from objects which stay. */
+    Optional<Problem> warning(Reviewer.Draft plan) {
+        var now = PlannedFleet.unchanged(plan.fleet());
+        if (!now.answers(Fleet.API)
+                || plan.steps().stream().noneMatch(step -> step.id().equals(id()))) {
+            return Optional.empty();
+        }
+        return Records.ifKnown(() -> changes(now.seen(Fleet.API), now).shrinking())
+                .filter(objects -> !objects.isEmpty())
+                .map(objects -> Problem.warning(
+                        "add-on " + addon.name(),
+                        ManifestChanges.words(objects),
+                        "check that the manifests are whole"));
     }
 
     /** The change, after a wait for the kinds that are still to come. */

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.step.Decision;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * {@code addons/noted}: the records have all objects of the add-ons' manifests before any is made, so none is missed when it is dropped, and
  * a copy of each that is there already.
  */
-final class ManifestsNoted extends ApiStep {
+final class ManifestsNoted extends ApiStep implements Reviewer {
     static final String NOTE = "note which objects the add-ons have";
     private final AddonObjects.Cache cache;
 
@@ -65,6 +66,15 @@ final class ManifestsNoted extends ApiStep {
         }
         reasons.add(0, "the add-ons have objects that kha has not noted");
         return Decision.of(String.join("; ", reasons), ops);
+    }
+
+    /** A manifest that is cut short looks like an ordinary edit. The steps of add-ons bring no reviews, so this one speaks for them. */
+    @Override
+    public Review review() {
+        return new Review(
+                Topic.ADDONS, plan -> AddonObjects.manifests(plan.fleet().cluster()).stream()
+                        .flatMap(addon -> new ManifestsApplied(addon, cache).warning(plan).stream())
+                        .toList());
     }
 
     /** The Jobs that delete themselves. */

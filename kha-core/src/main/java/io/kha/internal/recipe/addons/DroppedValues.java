@@ -1,0 +1,41 @@
+package io.kha.internal.recipe.addons;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Chart;
+import io.kha.Loss;
+import io.kha.internal.model.ChartValues;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import io.kha.step.Fleet;
+import java.util.List;
+
+/** The values that a release loses: secret ones, and all of them if its file has none. To drop other values is routine. */
+final class DroppedValues {
+    private DroppedValues() {}
+
+    static List<Loss> of(Chart chart, String step, Fleet now) {
+        var before = ChartState.upgraded(chart, now);
+        if (before.isEmpty()) {
+            return List.of();
+        }
+        boolean emptied = !chart.valuesSource().isEmpty() && chart.values().isEmpty();
+        var keys = emptied ? ChartValues.leaves(before.get().values()).keySet() : ChartState.secretKeys(before.get());
+        var wanted = ChartValues.of(chart, now.cluster());
+        var lost =
+                keys.stream().filter(key -> !has(wanted, key)).map(Shown::plain).toList();
+        var what = (emptied
+                        ? "the file of values has none, so the release loses "
+                        : "the definition drops the secret value of ")
+                + Lists.few(lost) + "; the chart's defaults apply instead";
+        var name = chart.namespace() + "/Release/" + chart.name();
+        return lost.isEmpty() ? List.of() : List.of(Loss.of(Loss.OBJECT_DATA, Fleet.API.name(), name, step, what));
+    }
+
+    private static boolean has(JsonNode values, String path) {
+        var value = values;
+        for (var key : ChartValues.keys(path)) {
+            value = value.path(key);
+        }
+        return !value.isMissingNode();
+    }
+}
