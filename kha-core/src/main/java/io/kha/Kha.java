@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.definition.Environment;
 import io.kha.internal.drill.DrillRun;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
@@ -116,7 +117,7 @@ public final class Kha implements AutoCloseable {
         Function<String, List<String>> resolver;
 
         int parallelism = 16;
-        String author = System.getProperty("user.name", "unknown");
+        String author = Environment.user();
         Consumer<RunEvent> listener = event -> {};
         private final List<Check> checks = new ArrayList<>();
 

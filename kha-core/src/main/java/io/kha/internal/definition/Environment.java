@@ -3,7 +3,7 @@ package io.kha.internal.definition;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads the environment variables and the home folder that a definition or a path names. No other class reads the environment. */
+/** Reads the environment variables and the home folder that a definition or a path names, and who runs kha. No other class reads the environment. */
 public final class Environment {
     private Environment() {}
 
@@ -12,6 +12,11 @@ public final class Environment {
         return path.startsWith("~")
                 ? Path.of(System.getProperty("user.home"), path.toString().substring(1))
                 : path;
+    }
+
+    /** The name of the JVM's user. */
+    public static String user() {
+        return System.getProperty("user.name", "unknown");
     }
 
     static Optional<String> get(String name) {

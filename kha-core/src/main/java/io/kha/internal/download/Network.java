@@ -5,10 +5,9 @@ import io.kha.HttpProxy;
 import io.kha.KhaException;
 import io.kha.RegistryLogin;
 import io.kha.internal.util.Shown;
+import io.kha.internal.util.Urls;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -74,13 +73,9 @@ public record Network(
 
     private static String url(HttpProxy proxy) {
         var address = Network.address(proxy);
-        var password = proxy.password().map(secret -> ":" + escaped(secret.revealText()));
-        var login = proxy.user().map(user -> escaped(user) + password.orElse("") + "@");
+        var password = proxy.password().map(secret -> ":" + Urls.escaped(secret.revealText()));
+        var login = proxy.user().map(user -> Urls.escaped(user) + password.orElse("") + "@");
         return address.getScheme() + "://" + login.orElse("") + address.getRawAuthority();
-    }
-
-    private static String escaped(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     Optional<RegistryLogin> loginFor(URI address) {

@@ -6,13 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Loss;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Urls;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -168,8 +167,6 @@ public record LiveObjects(Seen api) {
     }
 
     private static String escaped(String word) {
-        return URLEncoder.encode(word, StandardCharsets.UTF_8)
-                .replace("+", "%20")
-                .replace("%3A", ":");
+        return Urls.escaped(word).replace("%3A", ":");
     }
 }
