@@ -1,7 +1,6 @@
 package io.kha;
 
 import io.kha.internal.operations.AdoptionRun;
-import io.kha.internal.operations.Histories;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -16,7 +15,7 @@ final class Adoption {
     static Cluster of(Resources resources, Host master, Wording wording, Runnable requireApi)
             throws InterruptedException {
         var entry = resources.entry(master, wording);
-        var last = Histories.ofMaster(resources.engine(), entry).newest().map(Revision::new);
+        var last = resources.history(master, wording).stream().findFirst();
         var recorded = last.flatMap(revision -> read(revision, wording));
         if (recorded.isPresent()) {
             return recorded.get();

@@ -276,14 +276,19 @@ public final class Kha implements AutoCloseable {
         return calls.run(() -> resources.history(cluster));
     }
 
-    /** The same without a definition, as far as this master knows: one that was absent lacks the applies of that time. */
+    /** The same without a definition, from this master and the others that its history names. The {@link Builder#listener listeners} get an {@link Event.Warned} for each of those that does not answer. */
     public synchronized List<Revision> history(Host master) {
-        return calls.run(() -> resources.history(master));
+        return calls.run(() -> resources.history(master, Wording.JAVA));
     }
 
     /** The same from a backup's file, without any host. It is the history of the time when the file was written. */
     public static List<Revision> history(Backup backup) {
-        return Revision.of(Histories.of(backup));
+        return history(backup, Wording.JAVA);
+    }
+
+    /** The same, with this wording of remedies. */
+    public static List<Revision> history(Backup backup, Wording wording) {
+        return Revision.of(Histories.of(backup, wording));
     }
 
     /** Applies a plan without reporting progress. */
@@ -497,8 +502,7 @@ public final class Kha implements AutoCloseable {
      */
     public synchronized Plan resetCluster(Cluster cluster, String... absent) {
         var resolved = resources.resolved(cluster);
-        var names = HostNames.of(resolved, absent);
-        return calls.run(() -> engine.plan(resolved, ClusterJob.resetCluster(names)));
+        return calls.run(() -> engine.plan(resolved, ClusterJob.resetCluster(HostNames.of(resolved, absent))));
     }
 
     /**

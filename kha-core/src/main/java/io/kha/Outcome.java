@@ -28,6 +28,10 @@ public sealed interface Outcome {
     record Failed(Failure failure, int changes, Plan remaining) implements Outcome {
         @Override
         public String toString() {
+            // Only a refusal gives a saved plan back as it is.
+            if (changes == 0 && (remaining.saved() || failure.step().equals("plan"))) {
+                return failure.message() + "\n  the plan was refused: nothing was changed or destroyed";
+            }
             return failure.message() + "\n  " + Plan.counted(changes, "change") + (changes == 1 ? " was" : " were")
                     + " made, " + remain(remaining);
         }

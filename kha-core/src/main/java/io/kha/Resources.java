@@ -102,8 +102,8 @@ final class Resources implements AutoCloseable {
         return Revision.of(Histories.of(engine, resolved(cluster)));
     }
 
-    List<Revision> history(Host master) throws InterruptedException {
-        return Revision.of(Histories.ofMaster(engine, entry(master, Wording.JAVA)));
+    List<Revision> history(Host master, Wording wording) throws InterruptedException {
+        return Revision.of(Histories.ofMaster(engine, master, host -> entry(host, wording), listener));
     }
 
     Plan ordinary(Cluster cluster, Recipe recipe, Inventory files, Set<String> absent) throws InterruptedException {

@@ -39,7 +39,7 @@ public final class Revision {
         return entry.kha();
     }
 
-    /** What the apply was: {@code build}, {@code apply}, {@code restore}, or {@code record} if it only began the history. Later versions may have others. */
+    /** What the apply was: {@code build}, {@code apply}, {@code restore}, {@code undo-restore}, or {@code record} if it only began the history. Later versions may have others. */
     public String operation() {
         return entry.operation();
     }

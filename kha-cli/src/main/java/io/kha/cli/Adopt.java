@@ -2,7 +2,6 @@ package io.kha.cli;
 
 import io.kha.Definition;
 import io.kha.Host;
-import io.kha.Kha;
 import io.kha.Wording;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -36,7 +35,7 @@ final class Adopt extends Subcommand {
             throw new FileAlreadyExistsException(file.toString());
         }
         var secrets = new TreeSet<Path>();
-        try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
+        try (var kha = reader(login)) {
             var last = kha.history(Host.of(master).port(port)).stream().findFirst();
             if (last.isPresent()) {
                 Files.writeString(file, last.get().definition(), StandardOpenOption.CREATE_NEW);

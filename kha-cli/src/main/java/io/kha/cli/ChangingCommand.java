@@ -41,12 +41,18 @@ abstract class ChangingCommand extends ClusterCommand {
             result(done ? plan.summary() : outcome, () -> document(fields(outcome)));
             return done ? Main.DONE : Main.FAILED;
         }
+        if (plan.saved()) {
+            people().println("The plan as it was saved. kha does only what is left of it, unless it is old:");
+        }
         people().print(shown(plan, diff));
         approval.require(terminal(), cluster.name(), plan.isDestructive());
         return Interruption.cancels(terminal().err(), cancellation -> {
             var progress = json || !System.out.equals(people()) ? Progress.to(people()) : Progress.console();
             applying = true;
             var outcome = kha.apply(plan, progress, cancellation);
+            if (plan.saved() && outcome instanceof Outcome.Applied applied && applied.changes() == 0) {
+                people().println("Nothing of this plan was left: nothing was built, changed or destroyed now.");
+            }
             result(outcome, () -> document(fields(outcome)));
             return outcome instanceof Outcome.Applied ? Main.DONE : Main.FAILED;
         });

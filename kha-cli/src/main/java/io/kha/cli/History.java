@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Revision;
+import io.kha.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,9 +75,9 @@ final class History extends Subcommand {
             throw new KhaException("name a master or a backup, not both");
         }
         if (backup != null) {
-            return Kha.history(key.at(backup));
+            return Kha.history(key.at(backup), Wording.COMMAND);
         }
-        try (var kha = Kha.over(terminal().hosts().apply(login, terminal().environment()))) {
+        try (var kha = reader(login)) {
             return master == null
                     ? kha.history(definition())
                     : kha.history(Host.of(master).port(port));
@@ -84,11 +85,13 @@ final class History extends Subcommand {
     }
 
     static String needs(Revision revision, Terminal terminal) {
+        var addons = revision.needs().keySet().stream().anyMatch(key -> key.startsWith("addons.install"));
+        var end = addons ? "An add-on whose files are lost goes on running if you move its name to addons.keep.\n" : "";
         return revision.needs().isEmpty()
                 ? ""
                 : revision.needs().entrySet().stream()
                         .map(need -> terminal.shown("  " + need.getKey() + ": " + need.getValue()) + "\n")
-                        .collect(Collectors.joining("", "The definition needs what the history does not have:\n", ""));
+                        .collect(Collectors.joining("", "The definition needs what the history does not have:\n", end));
     }
 
     private static Map<String, Object> fields(Revision it) {

@@ -169,6 +169,28 @@ class MainTest {
     }
 
     @Test
+    void aSavedPlanAndTheHistorySayWhatHolds() throws IOException {
+        kha(1, "history").says("kha adopt MASTER", "kha history MASTER");
+        Files.writeString(folder.resolve("map.yaml"), "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}");
+        var text = ONE_MASTER + "addons: {install: [{name: map, manifests: map.yaml}]}\n";
+        var file = Files.writeString(folder.resolve("cluster.yaml"), text);
+        kha(2, "plan --out ./plan.json");
+        assertFalse(kha(0, "apply ./plan.json --yes").out.contains("Nothing of this plan"));
+        kha(0, "apply ./plan.json --yes").says("as it was saved", "nothing was built, changed or destroyed now");
+        Files.writeString(file, text + "system: {sysctl: {vm.max_map_count: 262144}}");
+        kha(0, "apply --yes");
+        var old = kha(1, "apply ./plan.json --yes").says("revision 2 was applied", "nothing was changed or destroyed");
+        assertFalse(old.out.contains(" remain"), old.out);
+
+        kha(0, "adopt 10.0.0.11 -f ./found.yaml").says("addons.keep");
+        Files.writeString(folder.resolve("key"), "a passphrase");
+        kha(0, "backup ./backup --encryption-key ./key");
+        kha(1, "history --backup ./backup").says("--encryption-key FILE");
+        Files.writeString(file, text.replace("prod", "stage"));
+        kha(1, "history").says("belongs to the cluster \"prod\"");
+    }
+
+    @Test
     void mistakesEndWithOneAndAMessage() throws IOException {
         kha(1, "").says("Commands:", "Exit codes");
         kha(1, "plan").says("no such file", "kha init");

@@ -151,6 +151,19 @@ class HighlightsTest {
     }
 
     @Test
+    void whatAnAbsentHostHasMissedIsNoDrift_andToLeaveRevertsNothing() throws IOException {
+        var text = BUILT.replace("262144", "524288");
+        fleet.cut(fleet.host("ip-10-0-0-22"));
+        kha.apply(kha.plan(defined(text.replace("10.0.0.22", "10.0.0.22, 10.0.0.23")), "ip-10-0-0-22"))
+                .orThrow();
+        fleet.heal(fleet.host("ip-10-0-0-22"));
+        var missed = plan(text.replace("10.0.0.22", "10.0.0.22, 10.0.0.23")).summary();
+        assertTrue(missed.contains("Due:      10.0.0.22: ") && !missed.contains("Drifted:"), missed);
+        var leaves = plan(text + "leaving: [10.0.0.23]").summary();
+        assertTrue(leaves.contains("+ leaving 10.0.0.23") && !leaves.contains("Reverts:"), leaves);
+    }
+
+    @Test
     void aFlag_besideDrift() throws IOException {
         fleet.host("ip-10-0-0-21").sysctl("net.ipv4.ip_forward", "0");
         begins(plan(BUILT + FLAG), """
@@ -223,8 +236,8 @@ class HighlightsTest {
         begins(plan(BUILT), """
                 Changed:  dns: - replicas=3 (back to its default)
                           apiserver: - event-ttl=2h (back to its default)
-                Reverts:  this undoes revision 3 (..): it had dns: + replicas=3
-                          this undoes revision 2 (..): it had apiserver: + event-ttl=2h
+                Reverts:  this undoes revision 3 (..): its edit was "dns: + replicas=3"
+                          this undoes revision 2 (..): its edit was "apiserver: + event-ttl=2h"
                 Effects:  restarts 3 apiservers, one at a time; the API stays available
                           changes the workloads kube-system/coredns; pods are replaced if their template changes
                 """);
@@ -256,7 +269,7 @@ class HighlightsTest {
                 Effects:  no drain, no reboot; all programs keep running
                 """);
         begins(plan(BUILT), """
-                Reverts:  this undoes revision 2 (..), which has not ended: it had system sysctl vm.max_map_count 262144 -> 524288
+                Reverts:  this undoes revision 2 (..), which has not ended: its edit was "system sysctl vm.max_map_count 262144 -> 524288"
                 History:  the definition is unchanged since revision 1 (..)
                 Due:      4 hosts: vm.max_map_count is 524288, not 262144 (system/sysctl)
                 Effects:  no drain, no reboot; all programs keep running

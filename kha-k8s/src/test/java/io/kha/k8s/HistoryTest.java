@@ -82,6 +82,21 @@ class HistoryTest extends WithSeededHosts {
     }
 
     @Test
+    void anOldPlanIsRefusedWithTodaysDefinitionToo() {
+        running(c -> {});
+        var neverRun = kha.plan(with(50_000)).toJson();
+        var first = kha.plan(with(100_000)).toJson();
+        kha.apply(Plan.read(with(100_000), first)).orThrow();
+        refused(Plan.read(with(100_000), neverRun), "revision 2 was applied");
+        fleet.host("w1").sysctl(SETTING, "1");
+        refused(Plan.read(with(100_000), first), "revision 2, the plan's own run, was applied");
+        apply(with(100_000));
+        assertEquals(0, kha.apply(Plan.read(with(100_000), first)).orThrow().changes(), "its result holds");
+        apply(with(200_000));
+        refused(Plan.read(with(200_000), first), "revision 4 was applied");
+    }
+
+    @Test
     void anApprovedPlanOutlastsAppliesWithoutChanges() {
         running(c -> {});
         Built.withoutHistory(fleet);
@@ -150,11 +165,18 @@ class HistoryTest extends WithSeededHosts {
         apply(patient, "m3");
         assertThrows(KhaException.class, () -> kha.history(m3));
         fleet.heal(fleet.host("m3"));
-        assertEquals(List.of("1 build"), told(kha.history(m3)));
+        assertEquals(List.of("2 apply", "1 build"), told(kha.history(m3)), "the others know more");
+        assertEquals(patient, kha.adopt(m3));
         apply(patient);
         fleet.crash(fleet.host("m3"));
         fleet.boot(fleet.host("m3"));
+        fleet.crash(fleet.host("m1"));
+        fleet.crash(fleet.host("m2"));
+        var events = new ArrayList<Event>();
+        kha = Kha.over(fleet, o -> o.executor(Runnable::run).listener(it -> events.add(it.event())));
         assertEquals(List.of("2 apply", "1 build"), told(kha.history(m3)));
+        assertEquals(List.of("m1", "m2"), events.stream().map(Event::host).toList());
+        assertTrue(events.toString().contains("may know of later applies"), events::toString);
     }
 
     @Test
@@ -165,11 +187,20 @@ class HistoryTest extends WithSeededHosts {
         kha.apply(kha.resetCluster(cluster)).orThrow();
         assertFalse(fleet.host("m1").file(HistoryWrites.FILE).exists());
         var restore = kha.restore(cluster, backup);
+        assertFalse(restore.summary().contains("stops the API"), restore::summary);
         interrupt(restore, "kubeadm init");
         assertEquals(1, restore.revision(), "or the backup's own revisions would make a saved plan old");
         kha.apply(restore).orThrow();
         assertEquals(List.of("3 restore", "2 restore?", "1 build"), told(kha.history(cluster)));
         assertEquals(cluster, kha.adopt(m1));
+    }
+
+    @Test
+    void anUndoneRestoreIsListedAsSuch() {
+        running(c -> {});
+        interrupt(restore(), "restore-swap");
+        kha.apply(kha.undoRestore(cluster)).orThrow();
+        assertEquals(List.of("3 undo-restore", "2 restore?", "1 build"), told(kha.history(cluster)));
     }
 
     @Test

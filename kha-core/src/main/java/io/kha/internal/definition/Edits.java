@@ -23,7 +23,11 @@ public final class Edits {
     /** Keys that add nothing to those beneath them. */
     private static final List<String> SILENT = List.of("kubeadm.extraArgs", "addons.install");
 
+    /** Settings that have no default: without them, something is off. */
+    private static final List<String> OPTIONAL = List.of("maintenance.snapshots", "hardening", "system.proxy");
+
     private final List<Highlight> found = new ArrayList<>();
+    private final JsonNode wanted;
 
     /** A place in a definition: its path, and what a person is told. */
     private record Place(String path, String words) {
@@ -37,11 +41,13 @@ public final class Edits {
         }
     }
 
-    private Edits() {}
+    private Edits(JsonNode wanted) {
+        this.wanted = wanted;
+    }
 
     public static List<Highlight> between(NormalForm before, NormalForm after) {
-        var edits = new Edits();
         var wanted = tree(after);
+        var edits = new Edits(wanted);
         edits.fields(new Place("", ""), tree(before), wanted);
         var addons = entries(wanted.path("addons").path("install"));
         after.contents().forEach((setting, digest) -> {
@@ -106,8 +112,13 @@ public final class Edits {
         } else if (before.isMissingNode()) {
             add(place, was, is, parent.before("+ " + key + (is.equals(HIDDEN) ? "" : "=" + is)));
         } else if (after.isMissingNode()) {
-            var lost = (was.equals(HIDDEN) ? "" : "=" + was)
-                    + (parent.path().endsWith(".labels") ? "" : " (back to its default)");
+            var then = OPTIONAL.stream()
+                    .filter(path -> (place.path() + ".").startsWith(path + ".")
+                            && wanted.at("/" + path.replace('.', '/')).isMissingNode())
+                    .map(path -> " (this turns off " + path + ")")
+                    .findFirst()
+                    .orElse(parent.path().endsWith(".labels") ? "" : " (back to its default)");
+            var lost = (was.equals(HIDDEN) ? "" : "=" + was) + then;
             add(place, was, is, parent.before("- " + key + lost));
         } else {
             var hidden = was.equals(HIDDEN) || is.equals(HIDDEN);

@@ -151,7 +151,7 @@ final class Scalars {
      *
      * @param correction returns a text that cannot be read in the right form, if it is clear what the text means
      */
-    private record Scalar<T>(
+    record Scalar<T>(
             String form,
             Map<String, Object> schema,
             Reader<T> reader,

@@ -99,7 +99,8 @@ public final class Engine implements AutoCloseable {
             plan = given.with(fresh.steps(), fresh.problems(), fresh.executions())
                     .withRevision(given.revision(), records && overtaken.isEmpty());
             var stale = job.otherCluster(given, fleet)
-                    .or(() -> overtaken.filter(why -> SavedPlanCheck.hasWork(fresh, planner)))
+                    .or(() -> overtaken.filter(
+                            why -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
                     .or(() -> SavedPlanCheck.stale(given, fresh, planner));
             if (stale.isPresent()) {
                 var failure = stale.get();
@@ -114,8 +115,9 @@ public final class Engine implements AutoCloseable {
         connections.use(new Handover(plan));
         var facts = UnfitWorkers.asIn(plan, facts(plan.cluster()));
         var survey = survey(plan.cluster(), facts, job);
+        var origin = new Job.Origin(given, author);
         var recorder =
-                new Recorder(plan, job, connections, view(plan.cluster(), facts, Inventory.EMPTY), author, reporter);
+                new Recorder(plan, job, connections, view(plan.cluster(), facts, Inventory.EMPTY), origin, reporter);
         try {
             if (plan.isEmpty()) {
                 return recorder.alone(survey, facts);

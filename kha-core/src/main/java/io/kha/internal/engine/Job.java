@@ -65,13 +65,19 @@ public interface Job {
     /** Refuses a plan that another apply has overtaken. */
     Optional<Failure> overtaken(Plan plan, Fleet fleet);
 
+    /** Whether what a plan has brought about still holds, as far as the history tells. */
+    boolean isInForce(Plan plan, Fleet fleet);
+
     /**
      * Begins the record of a run; empty if the job keeps none, or if the history has nothing to learn.
      *
      * @param fleet the masters, read while they are locked
      * @param changes whether the run has anything to do
      */
-    Optional<Recording> recording(Fleet fleet, boolean changes, String author);
+    Optional<Recording> recording(Fleet fleet, boolean changes, Origin origin);
+
+    /** The plan as it was given to a run, and by whom. */
+    record Origin(Plan plan, String author) {}
 
     /** What a run leaves in the cluster's history. */
     interface Recording {

@@ -27,17 +27,17 @@ final class Recorder {
     private final Job job;
     private final Connections connections;
     private final Fleet fleet;
-    private final String author;
+    private final Job.Origin origin;
     private final Consumer<Event> listener;
     private final Set<Host> told = new HashSet<>();
     private Optional<Job.Recording> recording = Optional.empty();
 
-    Recorder(Plan plan, Job job, Connections connections, Fleet fleet, String author, Consumer<Event> listener) {
+    Recorder(Plan plan, Job job, Connections connections, Fleet fleet, Job.Origin origin, Consumer<Event> listener) {
         this.plan = plan;
         this.job = job;
         this.connections = connections;
         this.fleet = fleet;
-        this.author = author;
+        this.origin = origin;
         this.listener = listener;
     }
 
@@ -52,7 +52,7 @@ final class Recorder {
 
     /** To be called when the masters are locked and read. */
     void begin(boolean changes) throws InterruptedException {
-        recording = plan.updatesHistory() ? job.recording(fleet, changes, author) : Optional.empty();
+        recording = plan.updatesHistory() ? job.recording(fleet, changes, origin) : Optional.empty();
         if (changes) {
             recording.ifPresent(it -> it.writes(fleet, false).forEach((master, op) -> write(master, op, true)));
             connections.tasks().drain();

@@ -189,8 +189,13 @@ public record ClusterJob(
     }
 
     @Override
-    public Optional<Recording> recording(Fleet fleet, boolean changes, String author) {
-        return history().recording(fleet, changes, author);
+    public boolean isInForce(Plan plan, Fleet fleet) {
+        return history().isInForce(plan, fleet);
+    }
+
+    @Override
+    public Optional<Recording> recording(Fleet fleet, boolean changes, Origin origin) {
+        return history().recording(fleet, changes, origin, absent);
     }
 
     @Override

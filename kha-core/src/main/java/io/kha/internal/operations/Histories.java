@@ -2,17 +2,28 @@ package io.kha.internal.operations;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.Event;
+import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.RunEvent;
 import io.kha.Wording;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Remedies;
 import io.kha.internal.recipe.backup.SavedHistory;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Fetches a cluster's history. That needs neither the API nor locks. */
 public final class Histories {
@@ -22,18 +33,69 @@ public final class Histories {
     public static History of(Engine engine, Cluster cluster) throws InterruptedException {
         var fleet = read(engine, cluster);
         Ownership.requireOneCluster(fleet);
+        var foreign = cluster.masters().stream()
+                .flatMap(master -> Ownership.refusal(master, fleet).stream())
+                .findFirst();
+        if (foreign.isPresent() && History.keepers(fleet).isEmpty()) {
+            throw new KhaException("no master has a history of " + cluster.name() + ": " + foreign.get());
+        }
         return History.of(fleet);
     }
 
-    /** What the only master of a stand-in for a cluster has. */
-    public static History ofMaster(Engine engine, Cluster entry) throws InterruptedException {
-        var seen = read(engine, entry).seen(entry.masters().get(0));
-        return seen.get(Ownership.CLAIM).exists() ? History.on(seen) : History.NONE;
+    /**
+     * What a master has, together with the others that it has recorded: it may have been away during the last applies.
+     *
+     * @param entry gives a stand-in for a cluster, whose only master is this host
+     */
+    public static History ofMaster(
+            Engine engine, Host master, Function<Host, Cluster> entry, Consumer<RunEvent> listener)
+            throws InterruptedException {
+        var cluster = entry.apply(master);
+        var first = seen(engine, cluster);
+        var own = first.get(Ownership.CLAIM).exists() ? History.on(first) : History.NONE;
+        var all = new ArrayList<>(List.of(own));
+        for (var other : own.newest().map(Histories::masters).orElse(List.of())) {
+            try {
+                var seen = other.address().equals(master.address()) ? first : seen(engine, entry.apply(other));
+                // It may have gone to another cluster since.
+                if (seen.text(Notes.CLUSTER).equals(first.text(Notes.CLUSTER))
+                        && !ClusterIdentity.of(seen).differsFrom(ClusterIdentity.of(first))) {
+                    all.add(History.on(seen));
+                }
+            } catch (KhaException | UnknownRead e) {
+                engine.tell(
+                        cluster,
+                        listener,
+                        new Event.Warned(
+                                other.name(),
+                                "history",
+                                "this master may know of later applies, but " + e.getMessage()));
+            }
+        }
+        return History.merged(all);
     }
 
-    public static History of(Backup backup) {
+    private static Seen seen(Engine engine, Cluster entry) throws InterruptedException {
+        return read(engine, entry).seen(entry.masters().get(0));
+    }
+
+    /** From the text, because the definition as a whole may need files that are lost. */
+    private static List<Host> masters(History.Entry entry) {
+        var masters = new ArrayList<Host>();
+        YamlTrees.ifReadable(entry.definition())
+                .forEach(tree -> tree.path("masters").forEach(it -> {
+                    var host = Host.of(it.path("address").asText(it.asText()));
+                    masters.add(new Host(
+                            it.path("name").asText(host.name()),
+                            host.address(),
+                            it.path("port").asInt(host.port())));
+                }));
+        return masters;
+    }
+
+    public static History of(Backup backup, Wording wording) {
         try {
-            return SavedHistory.in(BackupFile.read(backup.file(), backup, OutputStream.nullOutputStream(), Wording.JAVA)
+            return SavedHistory.in(BackupFile.read(backup.file(), backup, OutputStream.nullOutputStream(), wording)
                     .contents());
         } catch (IOException e) {
             throw new KhaException(backup.file() + " cannot be read: " + e.getMessage(), e);

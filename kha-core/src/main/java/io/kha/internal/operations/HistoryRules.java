@@ -3,6 +3,7 @@ package io.kha.internal.operations;
 import io.kha.Failure;
 import io.kha.Host;
 import io.kha.Plan;
+import io.kha.PlannedOp;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.engine.Job;
 import io.kha.internal.recipe.base.Known;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 
 /** What a job has to do with the cluster's history. */
 record HistoryRules(Recipe recipe, Inventory inventory) {
@@ -86,10 +88,36 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 .map(later -> Refusal.of(
                         History.keepers(fleet).get(0).name(),
                         "plan",
-                        Shown.visible("the cluster has changed since the plan was " + (plan.saved() ? "saved" : "made")
-                                + ": revision " + later.number() + " was " + (later.ended() ? "applied" : "begun")
+                        Shown.visible("the cluster has changed since the plan was "
+                                + (plan.saved() ? "saved" : "made")
+                                + ": revision " + later.number()
+                                + (isRunOf(plan, later) ? ", the plan's own run, was " : " was ")
+                                + (later.ended() ? "applied" : "begun")
                                 + " by " + later.author() + " at " + later.began()),
                         "plan again with the current definition, review the difference, then apply the new plan"));
+    }
+
+    /** See {@link Job#isInForce}. A saved plan does not have its definition, but the record of its run does. */
+    boolean isInForce(Plan plan, Fleet fleet) {
+        var history = History.of(fleet);
+        var last = history.applied().map(History.Entry::form);
+        var own = history.entries().stream().filter(entry -> isRunOf(plan, entry));
+        return !records() || plan.isEmpty() || own.anyMatch(run -> last.equals(Optional.of(run.form())));
+    }
+
+    private static boolean isRunOf(Plan plan, History.Entry entry) {
+        return entry.number() > plan.revision() && entry.plan().equals(digest(plan));
+    }
+
+    /** Step by step, because the text of a large plan needs much memory. */
+    private static String digest(Plan plan) {
+        var digest = "";
+        for (var step : plan.steps()) {
+            var files = step.ops().stream().map(PlannedOp::sha256).toList();
+            digest = Content.of(digest + step.id() + step.host() + step.diff() + files)
+                    .sha256();
+        }
+        return digest;
     }
 
     /** Bare masters take the history of the backup that is restored. */
@@ -101,7 +129,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
     }
 
     /** See {@link Job#recording}. */
-    Optional<Job.Recording> recording(Fleet fleet, boolean changes, String author) {
+    Optional<Job.Recording> recording(Fleet fleet, boolean changes, Job.Origin origin, Set<String> absent) {
         if (!records() || (!changes && isRecorded(fleet))) {
             return Optional.empty();
         }
@@ -113,18 +141,20 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 .map(last -> last.operation().equals(BUILD) && !last.ended())
                 .orElseGet(() -> fleet.answering(fleet.cluster().masters()).stream()
                         .noneMatch(master -> Known.orElse(() -> Roles.isNode(fleet.seen(master)), true)));
-        var operation = Restore.by(recipe).isPresent() ? "restore" : builds ? BUILD : APPLY;
+        var operation = Restore.by(recipe).map(Restore::operation).orElse(builds ? BUILD : APPLY);
         var form = form(fleet);
         var entry = new History.Entry(
                 history.newest().map(History.Entry::number).orElse(0) + 1,
                 fleet.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                author,
+                origin.author(),
                 version(),
                 !changes && history.newest().isEmpty() ? RECORD : operation,
                 false,
                 form.yaml(),
                 form.contents(),
-                form.needs());
+                form.needs(),
+                digest(origin.plan()),
+                absent.stream().sorted().toList());
         return Optional.of((now, ended) -> writes(history.with(ended ? entry.withEnd() : entry), now));
     }
 

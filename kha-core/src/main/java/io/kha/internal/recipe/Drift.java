@@ -11,11 +11,12 @@ import io.kha.transport.UnitState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The work of a plan that no edit explains. It is called drift only where nothing else can be its cause. */
-record Drift(Draft plan, PlanHosts hosts) {
+/** The work of a plan that no edit explains. It is called drift only where nothing else can be its cause, so not on a host that was absent at the last apply. */
+record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
     /** All work, without a word on its cause. */
     List<Highlight> due() {
         return found(Highlight.DUE, this::reason);
@@ -84,10 +85,10 @@ record Drift(Draft plan, PlanHosts hosts) {
 
     /** Hosts with the same words share a highlight. */
     private List<Highlight> found(String kind, Function<PlannedStep, Optional<String>> words) {
-        var alike = new LinkedHashMap<String, List<PlannedStep>>();
-        plan.steps().forEach(step -> words.apply(step)
-                .ifPresent(text ->
-                        alike.computeIfAbsent(text, any -> new ArrayList<>()).add(step)));
+        var alike = new LinkedHashMap<Map.Entry<String, String>, List<PlannedStep>>();
+        plan.steps().forEach(step -> words.apply(step).ifPresent(text -> alike.computeIfAbsent(
+                        Map.entry(absent.contains(step.host()) ? Highlight.DUE : kind, text), any -> new ArrayList<>())
+                .add(step)));
         return alike.entrySet().stream()
                 .map(same -> {
                     var where = same.getValue().stream()
@@ -95,12 +96,12 @@ record Drift(Draft plan, PlanHosts hosts) {
                             .distinct()
                             .toList();
                     return Highlight.of(
-                            kind,
+                            same.getKey().getKey(),
                             same.getValue().get(0).id(),
                             "",
                             "",
                             where,
-                            hosts.counted(where, "host") + ": " + same.getKey());
+                            hosts.counted(where, "host") + ": " + same.getKey().getValue());
                 })
                 .toList();
     }

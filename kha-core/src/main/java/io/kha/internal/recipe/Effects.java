@@ -177,7 +177,8 @@ final class Effects {
         outages.forEach(outage -> all.add(effect(
                 "outage", List.of(), outage.warning(plan.fleet().cluster()).what())));
         // Who loses the whole API need not hear of each program.
-        var total = outages.contains(Outage.RESET) || outages.contains(Outage.RESTORE);
+        var total = Stream.of(Outage.RESET, Outage.RESTORE, Outage.RESTORE_WITHOUT_API)
+                .anyMatch(outages::contains);
         var alike = new LinkedHashMap<List<Object>, List<Act>>();
         places.keySet().stream()
                 .filter(act -> !where(act).isEmpty() && (!total || act.verb().equals("wipe")))

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -39,7 +40,8 @@ public final class Highlights {
 
     private static List<Highlight> changes(Draft plan, PlanHosts hosts, String version, boolean refused) {
         var history = History.of(plan.fleet());
-        var drift = new Drift(plan, hosts);
+        var drift = new Drift(
+                plan, hosts, history.applied().map(History.Entry::absent).orElse(List.of()));
         var unfinished = history.newest().filter(entry -> !entry.ended()).stream()
                 .map(entry ->
                         said("unfinished", named(entry) + " has not ended; this plan also has what that left to do"))
@@ -56,7 +58,7 @@ public final class Highlights {
         var last = history.applied().orElseThrow();
         var form = NormalForm.of(plan.fleet().cluster(), plan.fleet().inventory());
         var edits = Edits.between(last.form(), form);
-        var all = new ArrayList<>(Lists.concat(edits, reverted(edits, form, history)));
+        var all = new ArrayList<>(Lists.concat(edits, reverted(edits, form, history, plan.fleet())));
         if (refused) {
             return all;
         }
@@ -93,21 +95,23 @@ public final class Highlights {
     }
 
     private static List<Highlight> undoing(History.Entry entry, Stream<Highlight> undone) {
-        var texts = undone.map(Highlight::toString).toList();
-        var text = "this undoes " + named(entry) + (entry.ended() ? "" : ", which has not ended") + ": it had "
-                + Lists.few(texts);
+        var texts = undone.map(edit -> "\"" + edit + "\"").toList();
+        var text = "this undoes " + named(entry) + (entry.ended() ? "" : ", which has not ended")
+                + (texts.size() == 1 ? ": its edit was " : ": its edits were ") + Lists.few(texts);
         return texts.isEmpty()
                 ? List.of()
                 : List.of(Highlight.of(Highlight.REVERT, String.valueOf(entry.number()), "", "", List.of(), text));
     }
 
     /** An edit takes back the applies that have changed its setting since that last had the wanted value. */
-    private static List<Highlight> reverted(List<Highlight> edits, NormalForm wanted, History history) {
+    private static List<Highlight> reverted(List<Highlight> edits, NormalForm wanted, History history, Fleet fleet) {
         var ended = history.entries().stream().filter(History.Entry::ended).toList();
-        // A host that has left is dropped from that list as a matter of course.
+        // A host that has left is dropped from that list as a matter of course, and nobody names one there by mistake.
         var open = edits.stream()
                 .filter(edit -> !edit.subject().startsWith("leaving"))
                 .map(Highlight::subject)
+                .filter(key -> fleet.cluster().leaving().stream()
+                        .noneMatch(host -> key.endsWith("." + host.name()) || key.endsWith("." + host.address())))
                 .collect(Collectors.toSet());
         var back = new ArrayList<List<Highlight>>();
         var undone = new ArrayList<String>();

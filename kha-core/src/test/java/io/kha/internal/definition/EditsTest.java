@@ -23,6 +23,8 @@ class EditsTest {
     @CsvSource(delimiter = '|', textBlock = """
             {novel: {depth: 1}}                    | {novel: {depth: 2}}                      | novel depth 1 -> 2
             {novel: {depth: 1}}                    | {}                                       | novel: - depth=1 (back to its default)
+            {maintenance: {snapshots: {every: 30m}}} | {}                                     | maintenance snapshots: - every=30m (this turns off maintenance.snapshots)
+            {maintenance: {snapshots: {keep: 3}}}  | {maintenance: {snapshots: {}}}           | maintenance snapshots: - keep=3 (back to its default)
             {}                                     | {hardening: {cis: {}}}                   | hardening: + cis={}
             {endpoint: nodeProxy}                  | {endpoint: {vip: 10.0.0.1}}              | endpoint nodeProxy -> {vip:10.0.0.1}
             {workers: [a]}                         | {workers: [{address: b, name: w2}]}      | - worker a; + worker w2 b

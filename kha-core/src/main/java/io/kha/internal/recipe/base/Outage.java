@@ -9,6 +9,8 @@ public enum Outage {
     RESTORE(
             "this plan stops the API, and takes back every change since the backup",
             "switch off all former hosts of the cluster that the definition does not name"),
+    /** In place of that where no master has an apiserver. */
+    RESTORE_WITHOUT_API("this plan takes back every change since the backup", RESTORE.remedy),
     RESET(
             "this plan destroys the cluster and all its data",
             "check that the definition names all hosts; others are not reset"),

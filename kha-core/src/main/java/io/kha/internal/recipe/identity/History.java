@@ -55,8 +55,10 @@ public record History(List<Entry> entries) {
      *
      * @param began as {@link Instant#toString} has it
      * @param kha the release that has applied it
-     * @param operation {@code build}, {@code apply}, {@code restore} or {@code record}
+     * @param operation {@code build}, {@code apply}, {@code restore}, {@code undo-restore} or {@code record}
      * @param ended false while the run goes on, and for ever if it has failed
+     * @param plan a digest by which a saved plan knows its own runs
+     * @param absent the names of the hosts that the run was allowed to leave out
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Entry(
@@ -68,12 +70,16 @@ public record History(List<Entry> entries) {
             boolean ended,
             String definition,
             Map<String, String> contents,
-            Map<String, String> needs) {
+            Map<String, String> needs,
+            String plan,
+            List<String> absent) {
         public Entry {
             began = Instant.parse(began).toString();
             List.of(author, kha, operation, definition).forEach(Objects::requireNonNull);
             contents = new TreeMap<>(contents);
             needs = new TreeMap<>(needs);
+            plan = Objects.requireNonNullElse(plan, "");
+            absent = List.copyOf(Objects.requireNonNullElse(absent, List.of()));
         }
 
         public NormalForm form() {
@@ -81,20 +87,26 @@ public record History(List<Entry> entries) {
         }
 
         public Entry withEnd() {
-            return new Entry(number, began, author, kha, operation, true, definition, contents, needs);
+            return new Entry(number, began, author, kha, operation, true, definition, contents, needs, plan, absent);
         }
     }
 
     /** What the masters that answer have together, before any change of a plan. */
     public static History of(Fleet planned) {
         var fleet = PlannedFleet.unchanged(planned);
-        var all = new TreeMap<Integer, Entry>(Comparator.reverseOrder());
-        var later = BinaryOperator.maxBy(Comparator.comparing(Entry::ended).thenComparing(Entry::began));
-        keepers(fleet).stream()
+        return merged(keepers(fleet).stream()
                 .map(master -> bytes(fleet.seen(master)))
                 .flatMap(Optional::stream)
                 .distinct()
-                .forEach(file -> unpacked(file).entries.forEach(entry -> all.merge(entry.number, entry, later)));
+                .map(History::unpacked)
+                .toList());
+    }
+
+    /** What several masters of one cluster have together. */
+    public static History merged(List<History> some) {
+        var all = new TreeMap<Integer, Entry>(Comparator.reverseOrder());
+        var later = BinaryOperator.maxBy(Comparator.comparing(Entry::ended).thenComparing(Entry::began));
+        some.forEach(each -> each.entries.forEach(entry -> all.merge(entry.number, entry, later)));
         return new History(List.copyOf(all.values()));
     }
 

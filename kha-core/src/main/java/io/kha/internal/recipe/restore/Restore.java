@@ -177,6 +177,11 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                 : fleet.cluster().etcdMembers();
     }
 
+    /** What the cluster's history calls this. */
+    public String operation() {
+        return kind() == Kind.RESTORE ? "restore" : "undo-restore";
+    }
+
     Kind kind() {
         return Kind.of(id);
     }

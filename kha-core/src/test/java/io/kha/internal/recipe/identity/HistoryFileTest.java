@@ -26,7 +26,9 @@ class HistoryFileTest {
                 ended,
                 HexFormat.of().formatHex(definition),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                "",
+                List.of());
     }
 
     @Test
