@@ -204,7 +204,7 @@ final class Effects {
     /** The hosts of an act, without those on which a graver one hides it. */
     private List<String> where(Act act) {
         var where = new LinkedHashSet<>(places.getOrDefault(act, Set.of()));
-        if (act.verb().equals("restart") || act.verb().equals("stop")) {
+        if (List.of("restart", "stop", "sysctl-back").contains(act.verb())) {
             where.removeAll(places.getOrDefault(new Act("wipe", ""), Set.of()));
             if (UNDER_PODS.contains(act.object())) {
                 where.removeAll(places.getOrDefault(new Act("drain", ""), Set.of()));
