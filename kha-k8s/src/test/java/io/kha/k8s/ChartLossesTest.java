@@ -125,6 +125,17 @@ class ChartLossesTest extends WithSnapshots {
     }
 
     @Test
+    void aSecretThatIsEmptiedIsALoss_butNotOneThatChanges() {
+        apply(kha.plan(with(chart("1.0.0", SECRET))));
+        var moved = SECRET.replace("data: {key: c3dvcmRmaXNo}", "stringData: {key: other}");
+        assertEquals(List.of(), lost(Converged.to(kha, with(chart("1.0.1", moved)))));
+
+        var empty = with(chart("1.0.2", moved.replace("other", "\"{{ .Values.password }}\"")));
+        says("did not name: shop/Secret/key", assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(empty))));
+        assertEquals(List.of("shop/Secret/key"), lost(Converged.to(kha, empty)));
+    }
+
+    @Test
     void anOrdinaryUpgradeDestroysNothing_andAnOlderChartIsWarnedOf() {
         var job = "{apiVersion: batch/v1, kind: Job, metadata: {name: migrate-9}, spec: {template: {spec: {}}}}\n";
         apply(kha.plan(with(chart("9.0.0", DEPLOYMENT, SECRET, job))));

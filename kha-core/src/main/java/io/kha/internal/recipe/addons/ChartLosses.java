@@ -90,6 +90,7 @@ final class ChartLosses {
                     step,
                     "deleted, because the chart " + chart.name() + " no longer gives it")));
             losses.addAll(owned);
+            losses.addAll(emptiedSecrets(before.get(), given, step));
         }
         var sets = given.keySet().stream()
                 .filter(object -> object.kind().equals("StatefulSet"))
@@ -102,6 +103,37 @@ final class ChartLosses {
                     scaledDown(live, Objects.requireNonNull(given.get(object)).path("spec"), hadReplicas, step, now));
         });
         return losses;
+    }
+
+    /** A value that is missing among the chart's values gives an empty password, and the Secret may have had the only copy. */
+    private static List<Loss> emptiedSecrets(Revision before, Map<ChartObject, JsonNode> given, String step) {
+        var losses = new ArrayList<Loss>();
+        for (var old : before.documents().toList()) {
+            var object = ChartObject.of(old, before.namespace());
+            var next = given.get(object);
+            if (next != null && object.kind().equals("Secret")) {
+                long lost = filledKeys(old)
+                        .filter(key -> filledKeys(next).noneMatch(key::equals))
+                        .count();
+                if (lost > 0) {
+                    losses.add(Loss.of(
+                            Loss.OBJECT_DATA,
+                            Fleet.API.name(),
+                            object.toString(),
+                            step,
+                            "the chart " + before.name() + " removes or empties " + lost + " of its keys"));
+                }
+            }
+        }
+        return losses;
+    }
+
+    private static Stream<String> filledKeys(JsonNode secret) {
+        return Stream.of("data", "stringData")
+                .flatMap(field -> secret.path(field).properties().stream())
+                .filter(entry -> !entry.getValue().asText("").isEmpty())
+                .map(Map.Entry::getKey)
+                .distinct();
     }
 
     /** A Job cannot be changed, so charts give it another name in each revision. One that has ended is no loss. */
