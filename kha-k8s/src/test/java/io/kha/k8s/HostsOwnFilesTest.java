@@ -263,6 +263,7 @@ class HostsOwnFilesTest {
         running(encrypted(TWO, "one=1"));
         refuses(flag(TWO, APISERVER, FLAG, KEYS), KEYS + ", which kube-apiserver's flag " + FLAG);
         refuses(encrypted(TWO, "one=2"), "it writes with aescbc one for secrets");
+        refuses(flag(encrypted(TWO, "one=1"), APISERVER, FLAG, "keys.yaml"), "it writes with aescbc one for secrets");
 
         Function<String, Cluster> ofKubeadm = text -> flag(
                 TWO.with(c -> c.kubeadm(k -> k.file(APISERVER, "keys", ConfigFile.text(text)))),

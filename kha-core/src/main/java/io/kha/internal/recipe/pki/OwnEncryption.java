@@ -108,7 +108,8 @@ public final class OwnEncryption {
                 .findFirst()
                 .or(() -> Optional.ofNullable(cluster.system().files().get(onHost)))
                 .map(file -> file.content().inline())
-                .or(() -> onHost.startsWith("/") ? onHost(onHost, now) : Optional.empty());
+                // A relative path leads to no keys.
+                .or(() -> onHost.startsWith("/") ? onHost(onHost, now) : Optional.of(new byte[0]));
     }
 
     private static List<Key> lost(Seen now, Cluster cluster) {
