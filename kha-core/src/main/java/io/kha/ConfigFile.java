@@ -40,11 +40,14 @@ public final class ConfigFile {
 
     /**
      * Returns a file with the text of a file on this machine, which plans may show, and the mode 0644. The file is read now. If it cannot
-     * be read, building the cluster fails with the reason.
+     * be read or is empty, building the cluster fails with the reason.
      */
     public static ConfigFile file(Path file) {
         var given = GivenFile.read(Objects.requireNonNull(file, "file")).asText(file);
-        return new ConfigFile(Content.of(GivenText.of(given.bytes())), "0644", given.trouble());
+        // A checkout that has failed leaves empty files, and all hosts would get one at once.
+        var trouble =
+                given.trouble().isEmpty() && given.bytes().length == 0 ? "the file is empty: " + file : given.trouble();
+        return new ConfigFile(Content.of(GivenText.of(given.bytes())), "0644", trouble);
     }
 
     /** Returns a file with bytes that no output shows, and the mode 0600. */

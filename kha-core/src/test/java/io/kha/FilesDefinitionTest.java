@@ -223,6 +223,13 @@ class FilesDefinitionTest {
     }
 
     @Test
+    void anEmptyFileIsRefused_butNotAnEmptyText(@TempDir Path folder) throws IOException {
+        var empty = ConfigFile.file(Files.createFile(folder.resolve("empty")));
+        refusedAs("1.34.3", c -> c.system(s -> s.file("/etc/shop/flag", empty)), "the file is empty");
+        assertEquals("", ConfigFile.text("").trouble());
+    }
+
+    @Test
     void aDocumentHasThemAndIsWrittenBackWithoutSecrets(@TempDir Path folder) throws IOException {
         var secret = Files.writeString(folder.resolve("secret"), "hidden");
         Files.writeString(folder.resolve("hook"), "#!/bin/sh\n");

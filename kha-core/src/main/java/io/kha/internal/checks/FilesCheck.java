@@ -124,7 +124,8 @@ final class FilesCheck implements Check {
             findings.error(
                     where,
                     Shown.plain(file.trouble()),
-                    "give the path of a readable file in UTF-8; give other bytes as " + secret);
+                    "give the path of a readable file in UTF-8; give an empty file as a text, and other bytes as "
+                            + secret);
         } else if (file.content() instanceof Content.Text text
                 && (SecretRule.hasPrivateKey(text.text())
                         || KUBECONFIG.matcher(text.text()).find())) {
