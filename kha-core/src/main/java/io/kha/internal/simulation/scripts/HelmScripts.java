@@ -231,7 +231,11 @@ final class HelmScripts {
         Json.readAll(files.getOrDefault("values.yaml", ""))
                 .forEach(defaults -> merge(scope.withObject("/Values"), defaults));
         merge(scope.withObject("/Values"), values);
-        release.withObject("/chart").set("metadata", Json.read(files.getOrDefault("Chart.yaml", "name: " + name)));
+        var metadata = Json.readAll(files.getOrDefault("Chart.yaml", "name: " + name));
+        if (metadata.isEmpty()) {
+            throw new OpFailure(1, "Error: validation: chart.metadata.name is required");
+        }
+        release.withObject("/chart").set("metadata", metadata.get(0));
         var manifest = new StringBuilder();
         files.forEach((file, text) -> {
             var filled = PLACE.matcher(text)
