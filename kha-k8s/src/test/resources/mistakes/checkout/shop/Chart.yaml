@@ -1,0 +1,3 @@
+apiVersion: v2
+name: shop
+version: RELEASE.0.0

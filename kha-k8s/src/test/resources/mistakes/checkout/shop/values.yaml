@@ -1,0 +1,2 @@
+image: registry.example.org/web:0
+database: shop-db

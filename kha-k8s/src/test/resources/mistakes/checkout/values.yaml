@@ -1,0 +1,2 @@
+image: registry.example.org/web:RELEASE
+database: db
