@@ -1,4 +1,4 @@
-use: server
+use: unfinished
 answers:
   /opt/kha/helm upgrade --help: echo --install --server-side
   /opt/kha/helm template *: echo a value is required >&2; exit 1

@@ -4,12 +4,14 @@ defining: {helm: [/opt/kha/helm]}
 files: {/run/kha/charts/secret-values.json: '{"password": "swordfish"}'}
 answers:
   as_admin api-versions: echo apps/v1; echo v1
+  as_admin get secret *: ''
   /opt/kha/helm upgrade --help: echo --install
+  /opt/kha/helm upgrade shop *: printf '%s\n' HOOKS':' a hook MANIFEST':' 'The password is swordfish' NOTES':' MANIFEST':' a note
   /opt/kha/helm template *: echo The password is swordfish
   gzip -n: printf %s "$input"
 calls:
-  - /opt/kha/helm upgrade --help
-  - /opt/kha/helm template shop --namespace web --kubeconfig /etc/kubernetes/admin.conf --no-hooks /run/kha/charts/chart.tgz --is-upgrade --dry-run=server --validate
+  - as_admin get secret -n web -o name -l 'owner=helm,name=shop,status in (pending-install,pending-upgrade,pending-rollback,uninstalling)'
+  - /opt/kha/helm upgrade shop --namespace web --kubeconfig /etc/kubernetes/admin.conf --no-hooks /run/kha/charts/chart.tgz --install --reset-values --dry-run=server
   - gzip -n
 output: ''
 after:

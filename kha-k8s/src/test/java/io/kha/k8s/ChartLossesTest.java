@@ -338,4 +338,84 @@ class ChartLossesTest extends WithSnapshots {
         assertEquals(List.of("shop", "shop/Secret/key"), lost(Converged.to(kha, with(shop.namespace("default")))));
         assertEquals(List.of(), uids(KEY));
     }
+
+    @Tag("slow")
+    @Test
+    void whatManifestsTookOverWithoutACopyStaysThroughAllMoves() {
+        var path = "/api/v1/namespaces/kube-system/configmaps/coredns";
+        var map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: coredns, namespace: kube-system}}\n";
+        var before = uids(path);
+        apply(kha.plan(with(Manifests.of("map", map))));
+        var copies = "/api/v1/namespaces/kube-system/secrets/kha-found";
+        assertEquals(200, fleet.ask("DELETE", copies, "", "").status()); // release 6edc1b59 kept none
+        apply(kha.plan(with(chart("1.0.0", map))));
+        apply(kha.plan(with(Manifests.of("map", map))));
+        apply(kha.plan(with(chart("1.0.0", map))));
+        Converged.to(kha, with());
+        assertEquals(1, before.size());
+        assertEquals(before, uids(path));
+    }
+
+    @Test
+    void whatAChartTookOverIsNotDeletedByTheManifestsThatItMovesTo() {
+        apply(kha.plan(with(chart("1.0.0", SECRET))));
+        var record = "/api/v1/namespaces/shop/secrets/sh.helm.release.v1.shop.v1";
+        fleet.ask("PATCH", record, "application/merge-patch+json", "{metadata: {labels: {io.kha/chart: null}}}");
+        var before = uids(KEY);
+        apply(kha.plan(with(chart("1.1.0", SECRET, DEPLOYMENT).takeOver(true))));
+        fleet.ask("DELETE", record, "", ""); // as after ten more revisions
+        var moving = kha.plan(with(Manifests.of("all", SECRET + "---\n" + DEPLOYMENT)));
+        says("keeps the fields that only Helm has set (if the API refuses that, remove them", moving.diff());
+        apply(moving);
+        Converged.to(kha, with());
+        assertEquals(before, uids(KEY, WEB));
+    }
+
+    @Tag("slow")
+    @Test
+    void whatAChartOfAnEarlierReleaseTookOverIsKnownByItsAge() {
+        apply(kha.plan(with(chart("1.0.0", SECRET))));
+        apply(kha.plan(with(chart("1.1.0", SECRET, DEPLOYMENT))));
+        var records = "/api/v1/namespaces/shop/secrets/sh.helm.release.v1.shop.v";
+        var merge = "application/merge-patch+json";
+        var made = "{metadata: {creationTimestamp: '%d-01-01T00:00:00Z'}}";
+        fleet.ask("PATCH", records + 1, merge, "{metadata: {labels: {io.kha/chart: null}}}");
+        fleet.ask("PATCH", KEY, merge, made.formatted(2020));
+        fleet.ask("PATCH", records + 2, merge, made.formatted(2021));
+        fleet.ask("PATCH", WEB, merge, made.formatted(2021));
+        var before = uids(KEY);
+        apply(kha.plan(with(Manifests.of("all", SECRET + "---\n" + DEPLOYMENT))));
+        apply(kha.plan(with()));
+        assertEquals(before, uids(KEY, WEB));
+    }
+
+    @Test
+    void aCustomResourceMovesIntoAChartOnlyWithItsPresentValues() {
+        var kind = Manifests.of("kind", """
+                {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: queues.example.org},
+                 spec: {group: example.org, scope: Namespaced, names: {kind: Queue, plural: queues}}}
+                """);
+        var queue =
+                "{apiVersion: example.org/v1, kind: Queue, metadata: {name: mail, namespace: default}, spec: {%s}}\n";
+        var path = "/apis/example.org/v1/namespaces/default/queues/mail";
+        apply(kha.plan(with(kind, Manifests.of("mail", queue.formatted("disks: [{size: 1, fast: true}]")))));
+        var before = uids(path);
+        var changed = with(kind, chart("1.0.0", queue.formatted("disks: [{size: 2}]")));
+        says("[default/Queue/mail] get other values", kha.apply(kha.plan(changed)));
+        Converged.to(kha, with(kind, chart("1.0.0", queue.formatted("disks: [{size: 1}], limits: {}"))));
+        assertEquals(1, before.size());
+        assertEquals(before, uids(path));
+    }
+
+    @Test
+    void theNextApplyRemovesTheRenderingOfAnAbandonedUpgrade() {
+        var whole = with(chart("1.0.0", DEPLOYMENT, SECRET));
+        apply(kha.plan(whole));
+        for (var next : List.of(whole, with())) {
+            assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(with(chart("1.0.1", SECRET)))));
+            assertEquals(1, host(0).below("/run/kha/rendered").size());
+            Converged.to(kha, next);
+            assertEquals(List.of(), host(0).below("/run/kha/rendered"));
+        }
+    }
 }

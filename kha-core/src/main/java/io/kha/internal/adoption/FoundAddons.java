@@ -1,8 +1,11 @@
 package io.kha.internal.adoption;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.Problem;
+import io.kha.internal.step.LiveObjects;
+import io.kha.internal.step.TakenOver;
 import io.kha.internal.util.Corefile;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -42,10 +45,13 @@ public final class FoundAddons {
 
     private FoundAddons() {}
 
-    private static Stream<String> lines(Seen api, String record) {
+    private static Stream<JsonNode> record(Seen api, String name) {
         return Documents.items(Documents.object(api, RECORDS).path("items"))
-                .filter(map -> map.at("/metadata/name").asText().equals("kha-" + record))
-                .flatMap(map -> map.at("/data/lines").asText().lines());
+                .filter(map -> map.at("/metadata/name").asText().equals("kha-" + name));
+    }
+
+    private static Stream<String> lines(Seen api, String name) {
+        return record(api, name).flatMap(map -> map.at("/data/lines").asText().lines());
     }
 
     public static Stream<Noted> objects(Seen api) {
@@ -55,12 +61,18 @@ public final class FoundAddons {
                 .map(words -> new Noted(words[0], words[1], words[2]));
     }
 
-    /** The uids of the objects that were there before their manifests. */
-    public static List<String> takenOver(Seen api) {
+    /** Whether an object of manifests was there before kha. */
+    public static boolean isTakenOver(JsonNode live, Seen api) {
+        var recorded = record(api, "manifests")
+                .map(map -> map.at("/metadata/creationTimestamp").asText());
         return Documents.items(Documents.object(api, COPIES).path("data"))
                 .map(copy -> new String(Base64.getDecoder().decode(copy.asText()), StandardCharsets.UTF_8))
-                .map(copy -> Documents.first(copy).at("/metadata/uid").asText())
-                .toList();
+                .map(Documents::first)
+                .filter(copy -> LiveObjects.uid(copy).equals(LiveObjects.uid(live)))
+                .findFirst()
+                .map(copy -> !copy.path("chart").asText().equals("made"))
+                .orElseGet(() ->
+                        TakenOver.shows(live.toString(), recorded.findFirst().orElse("")));
     }
 
     /** The names of the charts and manifests. Asks for releases only if the cluster can have some. */

@@ -104,7 +104,7 @@ final class ChartInstalled extends NamedStep implements Destructive {
         }
         return ChartState.difference(chart, fleet)
                 .map(reason -> change(reason, revisions, seen, fleet))
-                .orElse(Decision.satisfied());
+                .orElseGet(() -> Decision.of(Rendering.LEFT, unrendered(seen)));
     }
 
     private Decision takenOver(Revision foreign, Seen seen, Fleet fleet) {
@@ -137,7 +137,8 @@ final class ChartInstalled extends NamedStep implements Destructive {
                 .map(why -> "; kha cannot keep Helm from deleting what it cannot read, and " + why);
         var hooks = last.filter(one -> !one.is("deployed")).stream().flatMap(Revision::blockingHooks);
         var data = deployed.stream().flatMap(revision -> ChartLosses.spared(revision, PlannedFleet.unchanged(fleet)));
-        var prepared = Lists.concat(Helm.objects("delete", hooks), Helm.objects("keep", data));
+        var found = deployed.stream().flatMap(revision -> revision.objectsBeforeKha(PlannedFleet.unchanged(fleet)));
+        var prepared = Lists.concat(Helm.objects("delete", hooks), Helm.objects("keep", data, found.toList()));
         return Decision.change(reason + unknown.orElse(""), Lists.concat(prepared, installed(seen, fleet)));
     }
 
@@ -167,9 +168,11 @@ final class ChartInstalled extends NamedStep implements Destructive {
         var ops = Lists.with(
                 files.ops(),
                 call.detached(Helm.limit(chart.timeout()), nodesNeedIt ? ApiLists.DISTURBED : ApiLists.LEASES));
-        return isRendered(seen)
-                ? Lists.with(ops, new Op.Remove(Rendering.file(chart).path()))
-                : ops;
+        return Lists.concat(ops, unrendered(seen));
+    }
+
+    private List<Op> unrendered(Seen seen) {
+        return isRendered(seen) ? List.of(new Op.Remove(Rendering.file(chart).path())) : List.of();
     }
 
     private boolean isRendered(Seen seen) {

@@ -47,7 +47,13 @@ final class Helm {
 
     /** Deletes objects, or tells Helm to keep them; no operation if there are none. */
     static List<Op> objects(String verb, Stream<ChartObject> objects) {
-        var names = objects.map(ChartObject::argument).distinct().toList();
+        return objects(verb, objects, List.of());
+    }
+
+    /** @param found those of them that are also marked as having been there before kha */
+    static List<Op> objects(String verb, Stream<ChartObject> objects, List<ChartObject> found) {
+        var all = objects.map(object -> object.argument() + (found.contains(object) ? "/found" : ""));
+        var names = all.distinct().toList();
         return names.isEmpty() ? List.of() : List.of(objects(verb, names).partOf(anyObjects(verb)));
     }
 

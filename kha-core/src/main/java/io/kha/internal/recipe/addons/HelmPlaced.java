@@ -35,7 +35,7 @@ final class HelmPlaced extends NamedStep implements MaintenanceStep {
         var program = Read.file(Helm.PROGRAM);
         return !Artifacts.sendsHelm(scope.cluster())
                 ? List.of(program)
-                : Lists.concat(List.<Read<?>>of(program, Helm.RUN), Machine.reads(scope.inventory()));
+                : Lists.concat(List.<Read<?>>of(program, Helm.RUN, Rendering.NAMES), Machine.reads(scope.inventory()));
     }
 
     @Override
@@ -60,6 +60,7 @@ final class HelmPlaced extends NamedStep implements MaintenanceStep {
             var helm = Machine.files(seen, fleet.inventory()).programs().get(Charts.HELM);
             ops.addAll(NeededOps.file(seen, Helm.PROGRAM, "0755", Objects.requireNonNull(helm)));
         }
-        return Decision.of(reason, ops);
+        return Decision.of(
+                ops.isEmpty() ? Rendering.LEFT : reason, Lists.concat(ops, Rendering.abandoned(seen, fleet)));
     }
 }

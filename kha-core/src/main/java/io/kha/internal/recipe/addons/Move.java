@@ -1,10 +1,11 @@
 package io.kha.internal.recipe.addons;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.internal.adoption.FoundAddons;
-import io.kha.internal.step.LiveObjects;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.TakenOver;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -14,20 +15,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * An object that leaves manifests or a release, and that another chart of the definition gives.
  *
  * @param kept whether Helm must not delete it: it leaves a release that stays, or was there before kha
+ * @param found whether it was there before kha
+ * @param ignored whether the chart gives it other values, which Helm would not set
  * @param done whether the object is marked as the chart's
  */
-record Move(ChartObject object, Chart to, boolean kept, boolean done) {
+record Move(ChartObject object, Chart to, boolean kept, boolean found, boolean ignored, boolean done) {
     /** An object with other values in these cannot be changed into its new owner's. It is deleted, and made anew. */
     private static final List<String> IMMUTABLE = List.of(
             "/spec/selector/matchLabels",
             "/spec/serviceName",
             "/spec/volumeClaimTemplates/0/metadata/name",
             "/roleRef/name");
+
+    /** The versions of the kinds that Helm knows. It patches others by the difference of two revisions, which is empty for one that it adopts. */
+    private static final String BUILT_IN = "[^.]*|(admissionregistration|apiextensions|certificates|coordination"
+            + "|discovery|flowcontrol.apiserver|networking|node|rbac.authorization|resource|scheduling|storage).k8s.io/.*";
 
     /** How charts have to be rendered before anything is deleted; empty if no object can move. */
     static Optional<Rendering.Mode> rendering(Fleet now) {
@@ -82,20 +90,44 @@ record Move(ChartObject object, Chart to, boolean kept, boolean done) {
                 .ifPresent(before ->
                         left.addAll(ChartObject.without(before.objects().toList(), objects.keySet(), now))));
         var leaving = given.isEmpty() ? List.<ChartObject>of() : Lists.concat(dropped(now), left);
-        var found = leaving.isEmpty() ? List.<String>of() : FoundAddons.takenOver(now.seen(Fleet.API));
         var moves = new ArrayList<Move>();
         given.forEach((chart, objects) -> {
             var moving = ChartObject.among(objects.keySet(), leaving, now);
             var ofUpgraded = ChartObject.among(moving, left, now);
             ChartObject.live(moving, now).forEach((object, live) -> {
-                if (object.holdsData() || fits(object, Objects.requireNonNull(objects.get(object)), live)) {
+                var wanted = Objects.requireNonNull(objects.get(object));
+                if (object.holdsData() || fits(object, wanted, live)) {
                     boolean done = Helm.release(live).equals(chart.namespace() + "/" + chart.name());
-                    boolean kept = ofUpgraded.contains(object) || found.contains(LiveObjects.uid(live));
-                    moves.add(new Move(object, chart, kept, done && !isOfManifests(live)));
+                    boolean found = wasFound(object, live, now);
+                    var content = wanted.<ObjectNode>deepCopy().remove(List.of("metadata", "status"));
+                    boolean ignored = !done && !object.apiVersion().matches(BUILT_IN) && !has(live, content);
+                    boolean kept = found || ofUpgraded.contains(object);
+                    moves.add(new Move(object, chart, kept, found, ignored, done && !isOfManifests(live)));
                 }
             });
         });
         return moves;
+    }
+
+    private static boolean wasFound(ChartObject object, JsonNode live, Fleet now) {
+        var ofReleases = Revision.in(now, Revision.ALL).stream()
+                .filter(revision -> Helm.release(live).equals(revision.namespace() + "/" + revision.name()))
+                .flatMap(revision -> revision.objectsBeforeKha(now));
+        return live.at("/metadata/annotations").has(TakenOver.MARK)
+                || (isOfManifests(live) && FoundAddons.isTakenOver(live, now.seen(Fleet.API)))
+                || !ChartObject.among(List.of(object), ofReleases.toList(), now).isEmpty();
+    }
+
+    /** Whether a value has all that is given. It may have more, such as defaults. */
+    private static boolean has(JsonNode live, JsonNode given) {
+        if (given.isArray()) {
+            return given.size() == live.size()
+                    && IntStream.range(0, given.size()).allMatch(i -> has(live.path(i), given.path(i)));
+        }
+        return given.isContainerNode() || given.isNull()
+                ? given.properties().stream().allMatch(field -> has(live.path(field.getKey()), field.getValue()))
+                : given.asText().equals(live.asText())
+                        || (live.isNumber() && given.asDouble(Double.NaN) == live.asDouble());
     }
 
     /** Helm and server-side apply both leave what the new owner does not give, so a container of another name would run beside its successor. */

@@ -46,12 +46,21 @@ final class ObjectsMoved extends FixedReadsStep implements MaintenanceStep {
                     "kha cannot tell which of the dropped objects move into a chart, because " + unreadable.get(),
                     "correct the chart; or drop the objects in one apply, and change the chart in another");
         }
+        var ignored = moves.stream().filter(Move::ignored).map(Move::object).toList();
+        if (!ignored.isEmpty() && !inRestore) {
+            return Decision.refused(
+                    "addons",
+                    "Helm does not change custom resources that move into a chart, but " + ignored
+                            + " get other values",
+                    "move them with their present values, and change these in the next apply; or first give them the chart's values with `kubectl edit`");
+        }
         if (moves.stream().allMatch(Move::done)) {
             return Decision.satisfied();
         }
         // All of them again after an interruption, so that a saved plan still shows the commands.
+        var found = moves.stream().filter(Move::found).map(Move::object).toList();
         var ops = new ArrayList<>(
-                Helm.objects("keep", moves.stream().filter(Move::kept).map(Move::object)));
+                Helm.objects("keep", moves.stream().filter(Move::kept).map(Move::object), found));
         due.forEach(chart -> ops.addAll(Helm.given(
                 chart, moves.stream().filter(move -> move.to().equals(chart)).map(Move::object))));
         return Decision.change("charts give objects that other add-ons had", ops);

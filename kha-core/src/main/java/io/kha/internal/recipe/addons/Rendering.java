@@ -5,6 +5,7 @@ import io.kha.Chart;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Secret;
+import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
@@ -43,8 +45,22 @@ record Rendering(Mode mode, String text, Chart chart) {
         }
     }
 
+    static final String LEFT = "an earlier apply has left the rendering of a chart, with its Secrets";
+
+    private static final String FOLDER = "/run/kha/rendered";
+    static final Read.Command NAMES = Read.passing("ls", "-1", FOLDER);
+
     static Read.File file(Chart chart) {
-        return Read.secret("/run/kha/rendered/" + chart.name() + ".gz");
+        return Read.secret(FOLDER + "/" + chart.name() + ".gz");
+    }
+
+    /** Removes those of charts that the definition lacks, and all on a master that no longer runs Helm. They have the charts' Secrets. */
+    static List<Op> abandoned(Seen master, Fleet fleet) {
+        var left = new TreeSet<>(master.get(NAMES).out().lines().toList());
+        if (fleet.answering(fleet.cluster().masters()).indexOf(master.host()) == 0) {
+            Charts.of(fleet.cluster()).forEach(chart -> left.remove(chart.name() + ".gz"));
+        }
+        return left.stream().<Op>map(name -> new Op.Remove(FOLDER + "/" + name)).toList();
     }
 
     /** Empty unless a master has one of this very chart and values, in this mode or a better one. */
@@ -71,12 +87,13 @@ record Rendering(Mode mode, String text, Chart chart) {
 
     static List<Op> ops(Chart chart, Mode mode, Seen master, Fleet fleet) {
         var files = ChartFiles.of(chart, master, fleet);
+        var version = List.of("--kube-version=" + fleet.cluster().kubernetes());
         return Lists.with(
                 files.ops(),
                 HostScript.of("helm-render", mode.word(), chart.name(), chart.namespace(), key(chart, files, fleet))
                         .defining("helm", List.of(Helm.PROGRAM))
                         .with(files.source())
-                        .with(List.of("--kube-version=" + fleet.cluster().kubernetes()))
+                        .with(mode == Mode.SERVER ? List.of() : version)
                         .with(files.values())
                         .attached(chart.timeout().plusMinutes(2), Map.of(file(chart), Op.Unsettled.UNSETTLED)));
     }

@@ -89,6 +89,10 @@ final class Revision {
         return number() == 1 ? Optional.empty() : last(in(fleet, foreign));
     }
 
+    Stream<ChartObject> objectsBeforeKha(Fleet fleet) {
+        return beforeKha(fleet).stream().flatMap(Revision::objects);
+    }
+
     static Optional<Revision> last(List<Revision> revisions) {
         return revisions.stream().reduce((earlier, later) -> later);
     }

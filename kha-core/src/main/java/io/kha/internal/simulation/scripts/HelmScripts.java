@@ -93,7 +93,7 @@ final class HelmScripts {
                         arguments.get(1).replaceFirst(".*/", ""))
                 : Map.of("helm.sh/resource-policy", "keep");
         for (var argument : arguments.subList(give ? 2 : 1, arguments.size())) {
-            var parts = argument.split("/", 3);
+            var parts = argument.split("/", 4);
             var path = path(parts[1].replaceFirst("\\..*", ""), parts[0], parts[2]);
             var object = objects.get(path);
             if (arguments.get(0).equals("delete")) {
@@ -101,7 +101,9 @@ final class HelmScripts {
             } else if (object != null) {
                 var kept = object.deepCopy();
                 marks.forEach(kept.withObject("/metadata/annotations")::put);
-                if (give) {
+                if (parts.length == 4) {
+                    kept.withObject("/metadata/annotations").put("io.kha/found", "true");
+                } else if (give) {
                     kept.withObject("/metadata/annotations").remove("io.kha/digest");
                     kept.withObject("/metadata/labels").put("app.kubernetes.io/managed-by", "Helm");
                 }
@@ -158,8 +160,12 @@ final class HelmScripts {
                     .put("meta.helm.sh/release-name", name)
                     .put("meta.helm.sh/release-namespace", namespace);
             var there = objects.get(path(object));
-            if (there != null && !there.at(KEEP).isMissingNode()) { // Helm patches, which leaves what others have added
-                object.withObject("/metadata/annotations").set("helm.sh/resource-policy", there.at(KEEP));
+            for (var mark : List.of("helm.sh/resource-policy", "io.kha/found")) {
+                // Helm patches, which leaves what others have added.
+                if (there != null && there.at("/metadata/annotations").has(mark)) {
+                    object.withObject("/metadata/annotations")
+                            .set(mark, there.at("/metadata/annotations").get(mark));
+                }
             }
             if (there != null && there.has("status") && !object.has("status")) {
                 object.set("status", there.get("status"));

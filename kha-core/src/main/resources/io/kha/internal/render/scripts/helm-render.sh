@@ -6,17 +6,25 @@ umask 077
 mkdir -p /run/kha/charts /run/kha/rendered
 rm -rf /run/kha/charts/chart
 [ ! -e /run/kha/charts/chart.tar ] || tar -xmf /run/kha/charts/chart.tar -C /run/kha/charts
+verb=template
 if [ "$mode" = server ]; then
-  set -- "$@" --is-upgrade --dry-run=server
-  # Without --validate, Helm 3 does not ask the cluster for its kinds. Helm 4 refuses the two flags together.
-  flags=$(helm upgrade --help)
-  [[ $flags = *--server-side* ]] || set -- "$@" --validate
+  unfinished=$(as_admin get secret -n "$namespace" -o name -l "owner=helm,name=$release,status in (pending-install,pending-upgrade,pending-rollback,uninstalling)")
+  if [ -z "$unfinished" ]; then # only an upgrade knows .Release.Revision
+    verb=upgrade
+    set -- "$@" --install --reset-values --dry-run=server
+  else # Helm refuses to try one, and that revision must stay until Helm runs again
+    set -- "$@" --is-upgrade --dry-run=server
+    # Without --validate, Helm 3 does not ask the cluster for its kinds. Helm 4 refuses the two flags together.
+    flags=$(helm upgrade --help)
+    [[ $flags = *--server-side* ]] || set -- "$@" --validate
+  fi
 else
   versions=$(as_admin api-versions)
   for version in $versions; do set -- "$@" "--api-versions=$version"; done
 fi
-if (use_proxy && helm template "$release" --namespace "$namespace" --kubeconfig /etc/kubernetes/admin.conf --no-hooks "$@") >/run/kha/charts/objects; then
+if (use_proxy && helm "$verb" "$release" --namespace "$namespace" --kubeconfig /etc/kubernetes/admin.conf --no-hooks "$@") >/run/kha/charts/objects; then
   mode=${mode/try/client}
+  [ "$verb" = template ] || sed -i '1,/^MANIFEST:$/d; /^NOTES:$/,$d' /run/kha/charts/objects
 elif [ "$mode" = client ]; then
   fail "the chart $release cannot be rendered, so kha has deleted no dropped object; if it needs another add-on's objects, drop them in an apply that does not change it"
 elif [ "$mode" = server ]; then

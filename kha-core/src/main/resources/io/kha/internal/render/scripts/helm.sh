@@ -17,5 +17,6 @@ fi
 # The output has the chart's notes, which may have passwords.
 (use_proxy && helm "$verb" "$release" --namespace "$namespace" --kubeconfig /etc/kubernetes/admin.conf "$@") >/dev/null || {
   as_admin get events -n "$namespace" --field-selector type=Warning --sort-by .lastTimestamp --no-headers --ignore-not-found | tail -n 5 >&2
-  fail "helm $verb has failed for the release $release"
+  [ "$verb" != upgrade ] || advice="; if it cannot patch an object that has moved into the chart, fields of the former add-on may clash: remove them with kubectl edit, or delete the object if it holds no data, and apply again"
+  fail "helm $verb has failed for the release $release${advice:-}"
 }

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import com.google.gson.JsonObject;
+import io.kha.internal.step.TakenOver;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Kinds;
@@ -18,9 +19,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The objects that were there before manifests took them over. A Secret has a copy of each, because any of them may hold a password. */
 final class FoundObjects {
@@ -34,9 +35,6 @@ final class FoundObjects {
 
     /** In base64. A Secret holds 1 MiB, and further objects are noted without their content. */
     private static final int ROOM = 1_000_000;
-
-    /** Instead of a copy, for an object that comes from one of kha's charts. */
-    private static final String OF_CHART = encoded("{\"chart\":true}");
 
     private FoundObjects() {}
 
@@ -61,8 +59,13 @@ final class FoundObjects {
             Doc.object(api, each.path())
                     .filter(object -> !ObjectOps.isMarked(object))
                     .ifPresent(object -> {
-                        if (OF_CHART.equals(all.get(key(each.path()))) || hasRelease(object, "io.kha/chart,", api)) {
-                            all.put(key(each.path()), OF_CHART);
+                        if (noted(all, each.path()).has("chart")) { // its release may be gone by now
+                            return;
+                        }
+                        var uid = "\"metadata\":{\"uid\":" + object.at("metadata", "uid") + "}";
+                        if (hasRelease(object, "io.kha/chart,", api)) {
+                            var origin = isFound(object, api) ? "found" : "made";
+                            all.put(key(each.path()), encoded("{\"chart\":\"" + origin + "\"," + uid + "}"));
                             return;
                         }
                         var copy = object.json().getAsJsonObject().deepCopy();
@@ -70,7 +73,7 @@ final class FoundObjects {
                         copy.getAsJsonObject("metadata")
                                 .keySet()
                                 .removeAll(List.of("managedFields", "resourceVersion"));
-                        all.put(key(each.path()), encoded("{}"));
+                        all.put(key(each.path()), encoded("{" + uid + "}"));
                         var text = encoded(copy.toString());
                         // The old content of a CRD or a claim would not fit the data that they have by then.
                         if (!each.holdsData()
@@ -88,14 +91,28 @@ final class FoundObjects {
 
     /** Whether the release of Helm that an object names exists, with these further labels. */
     private static boolean hasRelease(Doc object, String labels, Seen api) {
+        return !revisions(object, labels + "status!%3Dsuperseded", api).isEmpty();
+    }
+
+    private static List<Doc> revisions(Doc object, String labels, Seen api) {
         var name = object.text("metadata", "annotations", "meta.helm.sh/release-name");
         var namespace = object.text("metadata", "annotations", "meta.helm.sh/release-namespace");
-        return (name + "/" + namespace).matches("[a-z0-9.-]+/[a-z0-9-]+")
-                && !Doc.list(
-                                api,
-                                "/api/v1/namespaces/" + namespace + "/secrets?labelSelector=" + labels
-                                        + "owner%3Dhelm,name%3D" + name + ",status!%3Dsuperseded")
-                        .isEmpty();
+        var list = "/api/v1/namespaces/" + namespace + "/secrets?labelSelector=owner%3Dhelm,name%3D" + name + ",";
+        return (name + "/" + namespace).matches("[a-z0-9.-]+/[a-z0-9-]+") ? Doc.list(api, list + labels) : List.of();
+    }
+
+    /** Whether an object of one of kha's charts was there before kha. Earlier versions set no mark when they took a release over. */
+    private static boolean isFound(Doc object, Seen api) {
+        var made = object.text("metadata", "creationTimestamp");
+        Predicate<Doc> later = ours -> made.compareTo(ours.text("metadata", "creationTimestamp")) < 0;
+        return object.has("metadata", "annotations", TakenOver.MARK)
+                || (!revisions(object, "!io.kha/chart", api).isEmpty()
+                        && revisions(object, "io.kha/chart", api).stream().allMatch(later));
+    }
+
+    private static Doc noted(Map<String, String> all, String path) {
+        var text = all.getOrDefault(key(path), encoded("null"));
+        return Doc.parse(new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
     }
 
     private static String encoded(String text) {
@@ -106,35 +123,16 @@ final class FoundObjects {
     static Optional<Doc> copy(String path, Doc there, Seen api) {
         return !ObjectOps.isMarked(there)
                 ? Optional.of(there)
-                : Optional.ofNullable(stored(api).get(key(path)))
-                        .map(text -> Doc.parse(new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)))
+                : Optional.of(noted(stored(api), path))
                         .filter(copy -> copy.text("apiVersion").equals(there.text("apiVersion")));
     }
 
     /** Whether an object that kha has applied was there before, or is a release's too. Earlier versions of kha noted nothing, so the object is asked too. */
     static boolean includes(String path, Doc there, Seen api) {
-        var made = there.text("metadata", "creationTimestamp");
-        var noted = stored(api).get(key(path));
-        if (hasRelease(there, "", api)) {
-            return true;
-        }
-        if (noted != null) {
-            return !noted.equals(OF_CHART);
-        }
-        if (ManagedFields.entries(there)
-                .anyMatch(entry ->
-                        ManagedFields.isKhas(entry) && entry.text("time").equals(made))) {
-            return false;
-        }
-        // The record is written before kha makes any object.
-        return Records.made(api, Installed.RECORD).isAfter(Doc.instant(made))
-                || ManagedFields.of(
-                                there,
-                                entry -> !ManagedFields.isKhas(entry)
-                                        && (entry.text("manager").equals("before-first-apply")
-                                                || entry.text("time").equals(made)))
-                        .anyMatch(field ->
-                                !Set.of("f:status", "f:metadata", "f:secrets").contains(field.get(0)));
+        var noted = noted(stored(api), path);
+        var recorded = Records.made(api, Installed.RECORD).toString();
+        return hasRelease(there, "", api)
+                || (noted.has() ? !noted.text("chart").equals("made") : TakenOver.shows(there.toString(), recorded));
     }
 
     /** Gives these fields the values of the copy, as far as it has them. */

@@ -61,6 +61,10 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
             if (foreign) {
                 parts.add(0, "was not kha's and is taken over");
             }
+            if (foreign && there.has("metadata", "annotations", "meta.helm.sh/release-name")) {
+                parts.add(
+                        "keeps the fields that only Helm has set (if the API refuses that, remove them with `kubectl edit`, or delete the object if it holds no data)");
+            }
             list.add(each.name() + " " + (parts.isEmpty() ? state(each) : String.join(", and ", parts)));
         }
         if (!others.isEmpty()) {
