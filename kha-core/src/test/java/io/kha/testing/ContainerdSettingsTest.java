@@ -81,11 +81,11 @@ class ContainerdSettingsTest {
     }
 
     @Test
-    void aNodeOfAnEarlierReleaseIsMendedByARestartOfContainerdAlone() {
+    void aNodeOfAnEarlierReleaseIsMendedWithoutARestart() {
         var lab = Lab.built(SMALL);
         var earlier = file(lab, WORKER).givenBack().text().replaceFirst(".*\n  sandbox_image.*\n", "");
         lab.fleet.host(WORKER).write(ContainerdConfig.PATH, earlier);
-        assertEquals(List.of("runtime/settings", "runtime/settings-used"), change(lab, SMALL));
+        assertEquals(List.of("runtime/settings"), change(lab, SMALL));
         assertEquals(Optional.of("true"), file(lab, WORKER).value(CRI + "image_pull_with_sync_fs"));
         assertEquals(Optional.empty(), file(lab, WORKER).value("imports"), "files that lay unread stay so");
         assertEquals(earlier, file(lab, WORKER).givenBack().text());

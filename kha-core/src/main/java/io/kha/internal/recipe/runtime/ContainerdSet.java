@@ -173,12 +173,11 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
         } else if (keeps && RuntimeReady.hasNoConfiguration(seen, cluster)) {
             ops.add(RuntimeReady.firstConfiguration(seen, fleet));
         }
-        if (runs && !ops.isEmpty()) {
-            ops.addAll(
-                    0,
-                    keeps
-                            ? ContainerdRestarted.kept(seen, cluster)
-                            : NeededOps.text(seen, Notes.CONTAINERD_RESTART, ""));
+        if (keeps && !ops.isEmpty()) {
+            ops.addAll(0, ContainerdRestarted.kept(seen, cluster));
+        } else if (runs && !ops.isEmpty() && !seen.get(Roles.KUBELET).exists()) {
+            // A node takes kha's own settings at containerd's next start: a new kha alone restarts nothing.
+            ops.addAll(0, NeededOps.text(seen, Notes.CONTAINERD_RESTART, ""));
         }
         return ops;
     }
