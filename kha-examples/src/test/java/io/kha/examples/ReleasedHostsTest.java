@@ -73,7 +73,7 @@ class ReleasedHostsTest {
             assertEquals(List.of(), plan.errors());
             var changes = new TreeSet<>(CHANGES);
             if (version.equals("1.36.2")) {
-                changes.addAll(Set.of("runtime/settings", "runtime/settings-used"));
+                changes.add("runtime/settings");
             }
             assertEquals(changes, steps(plan), plan.diff());
             var outcome = engine.apply(plan, job, "this test", e -> {}, () -> {}, Cancellation.create());

@@ -107,6 +107,14 @@ class HostsOwnFilesTest {
         assertFalse(plan.errors().toString().contains("hidden-"));
     }
 
+    /** kubeadm mounts only the folders of authorities from 1.31 on. */
+    @Test
+    void theApiserverSeesAFileInEtcPkiThatAFlagNames() {
+        var manifest =
+                running(encrypted(PLAIN, "key1=a", "identity")).text("/etc/kubernetes/manifests/kube-apiserver.yaml");
+        assertTrue(manifest.matches("(?s).*mountPath\\W+/etc/pki/own\\b[^/].*"), manifest);
+    }
+
     private static List<String> copies(SimulatedHost host) {
         return host.below("/var/lib/kha").stream()
                 .filter(path -> path.matches(".*/(originals|files-before).*"))

@@ -89,6 +89,11 @@ public record Release(Version version) {
         return since(31);
     }
 
+    /** Whether kubeadm mounts all of /etc/pki into the apiserver and the controller-manager, not only its folders of authorities. */
+    public boolean mountsEtcPki() {
+        return !since(31);
+    }
+
     /** Whether further flags of programs are lists in kubeadm's documents, not maps. */
     public boolean listsFlags() {
         return since(31);

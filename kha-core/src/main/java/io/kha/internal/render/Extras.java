@@ -4,13 +4,26 @@ import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
 import io.kha.internal.model.KubeletServing;
+import io.kha.internal.releases.Release;
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The flags and volumes that the definition gives a program, by name or through other settings. {@link ControlPlaneFiles} has its files. */
-final class Extras {
+public final class Extras {
+    /** The folders that kubeadm mounts into the apiserver and the controller-manager, where a host has them. */
+    private static final List<String> MOUNTED = List.of(
+            "/etc/kubernetes/pki",
+            "/etc/ssl/certs",
+            "/etc/pki/ca-trust",
+            "/etc/pki/tls/certs",
+            "/etc/ca-certificates",
+            "/usr/share/ca-certificates",
+            "/usr/local/share/ca-certificates");
+
     private Extras() {}
 
     static Map<String, String> flags(Cluster cluster, Component component) {
@@ -31,7 +44,7 @@ final class Extras {
 
     /** The volumes as kubeadm's documents have them. */
     static List<Map<String, Object>> volumes(Cluster cluster, Component component) {
-        var given = cluster.kubeadm().extraVolumes(component);
+        var given = Lists.concat(cluster.kubeadm().extraVolumes(component), inEtcPki(cluster, component));
         var all = new ArrayList<Map<String, Object>>();
         given.forEach(volume -> all.add(tree("extra-" + all.size(), volume).fields()));
         AuditLog.folder(cluster)
@@ -47,6 +60,38 @@ final class Extras {
                                 .set("pathType", "Directory")
                                 .fields()));
         return all;
+    }
+
+    /** What a program's pod sees of the host. */
+    public static List<Volume> visible(Cluster cluster, Component component) {
+        return Lists.concat(givenAndKubeadms(cluster, component), inEtcPki(cluster, component));
+    }
+
+    private static List<Volume> givenAndKubeadms(Cluster cluster, Component component) {
+        var folders = Release.of(cluster).mountsEtcPki() ? Lists.with(MOUNTED, "/etc/pki") : MOUNTED;
+        return Lists.concat(
+                cluster.kubeadm().extraVolumes(component),
+                folders.stream()
+                        .filter(folder -> component != Component.SCHEDULER)
+                        .map(folder -> new Volume(folder, folder, true))
+                        .toList());
+    }
+
+    /** The folders in /etc/pki that flags name and kubeadm no longer mounts. A patch may mount them too, and twice is refused. */
+    private static List<Volume> inEtcPki(Cluster cluster, Component component) {
+        var mounted = givenAndKubeadms(cluster, component);
+        return cluster.kubeadm().extraArgs(component).values().stream()
+                .flatMap(value -> Stream.of(value.split("[,:]", -1)))
+                .filter(path -> path.startsWith("/etc/pki/")
+                        && component != Component.SCHEDULER
+                        && HostFileReaders.onHost(path, mounted).isEmpty())
+                .map(path -> path.substring(0, path.lastIndexOf('/')))
+                .filter(folder ->
+                        cluster.kubeadm().patches().values().stream().noneMatch(patch -> patch.contains("/etc/pki")))
+                .distinct()
+                .sorted()
+                .map(folder -> new Volume(folder, folder, true))
+                .toList();
     }
 
     private static Tree tree(String name, Volume volume) {

@@ -25,7 +25,7 @@ import java.util.stream.LongStream;
 public record LiveObjects(Seen api) {
     public static final Read.Api CLAIMS = new Read.Api("/api/v1/persistentvolumeclaims");
 
-    /** @param namespace does not count for a kind that belongs to none */
+    /** The name of an object. Its namespace does not count for a kind that belongs to none. */
     public record Name(String apiVersion, String kind, String namespace, String name) {
         private Read.Api kinds() {
             return new Read.Api((apiVersion.contains("/") ? "/apis/" : "/api/")

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -27,7 +27,7 @@ final class PodStandard {
             32, "net.ipv4.tcp_[rw]mem",
             37, "net.ipv4.tcp_(slow_start_after_idle|notsent_lowat)");
 
-    private final SortedSet<String> found = new TreeSet<>();
+    private final NavigableSet<String> found = new TreeSet<>();
     private final JsonNode spec;
     private final int minor;
     private final List<JsonNode> containers;
@@ -50,7 +50,7 @@ final class PodStandard {
     }
 
     /** The fields by which a pod, or a template of pods, violates a standard in a minor version of Kubernetes. */
-    static SortedSet<String> violations(JsonNode pod, boolean restricted, int minor) {
+    static NavigableSet<String> violations(JsonNode pod, boolean restricted, int minor) {
         var standard = new PodStandard(pod.path("spec"), minor);
         standard.baseline(pod.at("/metadata/annotations"));
         if (restricted) {

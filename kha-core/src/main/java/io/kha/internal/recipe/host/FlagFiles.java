@@ -3,15 +3,14 @@ package io.kha.internal.recipe.host;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
-import io.kha.Kubeadm.Volume;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.Extras;
 import io.kha.internal.render.HostFileReaders;
-import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -32,15 +31,6 @@ public final class FlagFiles {
     private static final Pattern MADE = Pattern.compile("/dev/.*|/var/lib/kubelet/(pki/.*|config\\.yaml)"
             + "|/etc/kubernetes/((admin|kubelet|controller-manager|scheduler)\\.conf|pki/(ca|sa|front-proxy-(ca|client)"
             + "|apiserver(-(kubelet|etcd)-client)?|etcd/(ca|server|peer|healthcheck-client))\\.(crt|key|pub))");
-
-    /** The folders that kubeadm mounts into the apiserver and the controller-manager, where a host has them. */
-    private static final List<String> MOUNTED = List.of(
-            "/etc/kubernetes/pki",
-            "/etc/ssl/certs",
-            "/etc/pki",
-            "/etc/ca-certificates",
-            "/usr/share/ca-certificates",
-            "/usr/local/share/ca-certificates");
 
     /** @param onHost where the host has the file; empty if the program's pod sees no such place of the host */
     private record Named(Component component, String flag, String path, Optional<String> onHost) {
@@ -122,9 +112,6 @@ public final class FlagFiles {
                 || !Release.of(cluster).isMaintained()) { // kubeadm mounted other folders then
             return Optional.of(path);
         }
-        var own = MOUNTED.stream()
-                .filter(folder -> component != Component.SCHEDULER)
-                .map(folder -> new Volume(folder, folder, true));
-        return HostFileReaders.onHost(path, Lists.concat(cluster.kubeadm().extraVolumes(component), own.toList()));
+        return HostFileReaders.onHost(path, Extras.visible(cluster, component));
     }
 }
