@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.util.Shown;
+import io.kha.step.Fleet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -107,9 +108,9 @@ public final class Loss {
         return what;
     }
 
-    /** The name, and the host if that is another. */
+    /** The name, and the host if that is another and not the API. */
     String where() {
-        return name.equals(host) ? name : name + " on " + host;
+        return name.equals(host) || host.equals(Fleet.API.name()) ? name : name + " on " + host;
     }
 
     private List<String> parts() {

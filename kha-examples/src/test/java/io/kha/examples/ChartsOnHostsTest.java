@@ -190,9 +190,7 @@ class ChartsOnHostsTest extends OnTheLab {
         helmIsKilled("4");
         oneValueChanges("4");
         nothingShowsTheSecret(defined(lab, "4", kong(lab)));
-        says(
-                shownAndApplied(defined(lab, "4")),
-                "gate on kubernetes-api: the release in the namespace gate is uninstalled");
+        says(shownAndApplied(defined(lab, "4")), "gate: the release in the namespace gate is uninstalled");
         var left = objects();
         List.of("kongplugins", "namespace/gate", "persistentvolumeclaim/data").forEach(kept -> says(left, kept));
         assertFalse(left.contains("gate-kong") || left.contains("sh.helm"), left);

@@ -176,6 +176,10 @@ class NodesKeptTest {
                         "empty-dir default/Cache/cache",
                         "empty-dir default/LogDaemonSet/agent"),
                 lost(kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))))));
+        var summary = kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))))
+                .summary();
+        says(summary, "ends the pods that are listed below");
+        assertFalse(summary.contains("keep running"), summary);
     }
 
     @Test

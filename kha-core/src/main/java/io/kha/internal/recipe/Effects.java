@@ -2,7 +2,9 @@ package io.kha.internal.recipe;
 
 import io.kha.Highlight;
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.PlannedStep;
+import io.kha.internal.document.StepLosses;
 import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
@@ -196,9 +198,22 @@ final class Effects {
                     onHosts ? where(first) : List.of(),
                     text(first, Lists.few(objects)) + (onHosts ? pace(first) : "") + remark(first)));
         }
+        if (endsPods()) {
+            all.add(effect("end pods", List.of(), "ends the pods that are listed below"));
+        }
         return all.isEmpty()
                 ? List.of(effect("none", List.of(), "no drain, no reboot; all programs keep running"))
                 : all;
+    }
+
+    /** Whether pods end without a drain, as by a taint. */
+    private boolean endsPods() {
+        return !places.containsKey(new Act("drain", ""))
+                && plan.steps().stream()
+                        .filter(StepId.NODES_MARKS::is)
+                        .flatMap(step -> StepLosses.of(step).stream())
+                        .anyMatch(loss ->
+                                loss.kind().equals(Loss.POD) || loss.kind().equals(Loss.EMPTY_DIR));
     }
 
     /** The hosts of an act, without those on which a graver one hides it. */
@@ -257,7 +272,7 @@ final class Effects {
         return switch (act.verb().equals("restart") ? act.object() : act.verb()) {
             case "reboot" -> away ? "" : "; the API stays available";
             case APISERVER, "etcd" -> stays;
-            case "kubelet", "containerd" -> "; pods keep running";
+            case "kubelet", "containerd" -> endsPods() ? "" : "; pods keep running";
             case "keepalived" -> "; the VIP may move";
             case "nginx" -> "; clients of the API connect again";
             case "docker" -> "; its containers may restart";
