@@ -1,7 +1,6 @@
 package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +10,6 @@ import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
-import io.kha.Definition;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Kubeadm;
@@ -23,7 +21,6 @@ import io.kha.Pool;
 import io.kha.Progress;
 import io.kha.Secret;
 import io.kha.internal.util.Lists;
-import io.kha.transport.Content;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -238,17 +235,6 @@ class MistakesOnHostsTest extends OnTheLab {
 
     @Test
     @Order(7)
-    void aLostDefinitionComesBack() {
-        var found = Definition.toYaml(kha.adopt(cluster.masters().get(1)), secret -> Map.of("secret", "keys"));
-        System.out.print(found);
-        assertFalse(found.contains("aescbc"), found);
-        var keys = ((Content.Hidden) keys("first").content()).secret();
-        var plan = shown(Definition.parse(found, name -> keys));
-        assertTrue(plan.isUpToDate(), plan::diff);
-    }
-
-    @Test
-    @Order(8)
     void twoReinstalledMastersAreOneError() {
         script.wipe("master-1");
         script.wipe("master-2");

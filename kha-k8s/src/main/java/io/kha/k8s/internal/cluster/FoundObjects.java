@@ -18,8 +18,8 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -44,7 +44,7 @@ final class FoundObjects {
     }
 
     /** The copies that the cluster has, by their keys. */
-    static SortedMap<String, String> stored(Seen api) {
+    static NavigableMap<String, String> stored(Seen api) {
         var all = new TreeMap<String, String>();
         Doc.list(api, READ.path())
                 .forEach(secret -> all.putAll(secret.at("data").texts()));
@@ -52,7 +52,7 @@ final class FoundObjects {
     }
 
     /** The same with those of these objects that are still to be taken over. */
-    static SortedMap<String, String> with(Collection<Installed> wanted, Seen api) {
+    static NavigableMap<String, String> with(Collection<Installed> wanted, Seen api) {
         Doc.ask(api, wanted.stream().map(Installed::path).toList());
         var all = stored(api);
         for (var each : wanted) {
@@ -169,7 +169,7 @@ final class FoundObjects {
         return fields.toString();
     }
 
-    static Op write(SortedMap<String, String> copies, Fleet fleet) {
+    static Op write(NavigableMap<String, String> copies, Fleet fleet) {
         var secret = new TreeMap<>(
                 Map.of("apiVersion", "v1", "kind", "Secret", "metadata", Map.of("name", NAME), "data", copies));
         return copies.isEmpty()
