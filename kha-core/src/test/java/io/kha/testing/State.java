@@ -93,6 +93,7 @@ final class State {
             copy.withObject("/spec").remove("nodeName");
         }
         copy.withObject("/metadata").remove(List.of("uid", "resourceVersion", "generation", "creationTimestamp"));
+        copy.at("/metadata/managedFields").forEach(manager -> ((ObjectNode) manager).remove("time"));
         copy.at("/metadata/ownerReferences").forEach(owner -> ((ObjectNode) owner).remove("uid"));
         copy.at("/status/conditions").forEach(condition -> ((ObjectNode) condition).remove("lastUpdateTime"));
         // Authorities are made by chance, here as in the files.

@@ -1,8 +1,6 @@
 package io.kha.internal.simulation.scripts;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.HostParts;
@@ -21,24 +19,14 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.apache.commons.compress.archivers.ArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/**
- * kha's scripts around Helm. Of the language of templates this knows only values and the release's name and namespace; a template that needs
- * more gives no objects. Hooks are recorded and not run, and a chart from a repository is empty. Called with the fleet's lock held.
- */
+/** kha's scripts around Helm. Hooks are recorded and not run. Called with the fleet's lock held. */
 final class HelmScripts {
-    private static final String FOLDER = "/run/kha/charts";
+    static final String FOLDER = "/run/kha/charts";
     private static final String RENDERED = "/run/kha/rendered";
-    private static final Pattern PLACE = Pattern.compile("\\{\\{ *(\\.[\\w.]+) *}}");
     private static final String KEEP = "/metadata/annotations/helm.sh~1resource-policy";
 
     private final SimulatedHost host;
@@ -74,7 +62,10 @@ final class HelmScripts {
         try {
             var helm = new HelmScripts(host, arguments.get(1), arguments.get(2));
             var text = "# " + arguments.get(0).replace("try", "client") + " " + arguments.get(3) + "\n"
-                    + helm.rendered(arguments).path("manifest").asText();
+                    + new ChartTemplates(host, helm.name, helm.namespace)
+                            .rendered(arguments)
+                            .path("manifest")
+                            .asText();
             files.mkdir(RENDERED, "0700", "root:root");
             files.write(RENDERED + "/" + helm.name + ".gz", "0600", "root:root", gzip(text));
         } finally {
@@ -128,7 +119,7 @@ final class HelmScripts {
             throw new OpFailure(
                     1, "Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress");
         }
-        var release = rendered(arguments);
+        var release = new ChartTemplates(host, name, namespace).rendered(arguments);
         var wanted = Json.readAll(release.path("manifest").asText());
         wanted.forEach(this::requireOurs);
         var own = path("Namespace", "", namespace);
@@ -222,90 +213,6 @@ final class HelmScripts {
         } else {
             records.forEach(secret -> objects.remove(Controllers.path("v1", "secrets", secret)));
         }
-    }
-
-    private ObjectNode rendered(List<String> arguments) {
-        var release = Json.object();
-        var values = release.putObject("config");
-        arguments.stream()
-                .filter(argument -> argument.startsWith("--values="))
-                .forEach(file -> merge(values, Json.read(host.text(file.substring(9)))));
-        release.withObject("/info").put("description", Flags.value(arguments, "--description"));
-        var scope = Json.object().<ObjectNode>set("Values", Json.object());
-        scope.putObject("Release").put("Name", name).put("Namespace", namespace);
-        var files = files(arguments.get(4));
-        Json.readAll(files.getOrDefault("values.yaml", ""))
-                .forEach(defaults -> merge(scope.withObject("/Values"), defaults));
-        merge(scope.withObject("/Values"), values);
-        var metadata = Json.readAll(files.getOrDefault("Chart.yaml", "name: " + name));
-        if (metadata.isEmpty()) {
-            throw new OpFailure(1, "Error: validation: chart.metadata.name is required");
-        }
-        release.withObject("/chart").set("metadata", metadata.get(0));
-        var manifest = new StringBuilder();
-        files.forEach((file, text) -> {
-            var filled = PLACE.matcher(text)
-                    .replaceAll(place -> Matcher.quoteReplacement(
-                            scope.at(place.group(1).replace('.', '/')).asText()));
-            if (file.startsWith("crds/")) {
-                var data = Json.base64(text);
-                release.withArray("/chart/files").addObject().put("name", file).put("data", data);
-            } else if (file.matches("templates/.*\\.yaml") && !filled.contains("{{")) {
-                for (var document : filled.split("(?m)^---", -1)) {
-                    Json.readAll(document)
-                            .forEach(object -> add(
-                                    object,
-                                    "---\n# Source: " + name + "/" + file + "\n" + document + "\n",
-                                    release,
-                                    manifest));
-                }
-            }
-        });
-        return release.put("manifest", manifest.toString());
-    }
-
-    private static void add(ObjectNode object, String text, ObjectNode release, StringBuilder manifest) {
-        var annotations = object.at("/metadata/annotations");
-        if (annotations.has("helm.sh/hook")) {
-            var hook = release.withArray("/hooks").addObject().put("manifest", Json.yaml(object));
-            Stream.of(annotations.path("helm.sh/hook-delete-policy").asText().split(","))
-                    .forEach(hook.putArray("delete_policies")::add);
-        } else {
-            manifest.append(text);
-        }
-    }
-
-    private static void merge(ObjectNode into, JsonNode values) {
-        for (var field : values.properties()) {
-            if (field.getValue().isObject() && into.get(field.getKey()) instanceof ObjectNode beneath) {
-                merge(beneath, field.getValue());
-            } else {
-                into.set(field.getKey(), field.getValue().deepCopy());
-            }
-        }
-    }
-
-    /** The texts of a chart by their paths in its folder. */
-    private Map<String, String> files(String chart) {
-        var files = new TreeMap<String, String>();
-        if (!chart.startsWith(FOLDER)) {
-            return files;
-        }
-        boolean packed = chart.endsWith(".tgz");
-        var in = new ByteArrayInputStream(
-                Objects.requireNonNull(HostParts.of(host).files.node(packed ? chart : chart + ".tar"))
-                        .bytes());
-        try (var tar = new TarArchiveInputStream(packed ? new GZIPInputStream(in) : in)) {
-            ArchiveInputStream<?> entries = tar; // as commons-compress before 1.26 has it
-            for (var entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
-                files.put(
-                        entry.getName().replaceFirst("[^/]*/", ""),
-                        new String(tar.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        } catch (IOException e) {
-            throw new OpFailure(1, "Error: file '" + chart + "' does not appear to be a gzipped archive");
-        }
-        return files;
     }
 
     private List<ObjectNode> records() {

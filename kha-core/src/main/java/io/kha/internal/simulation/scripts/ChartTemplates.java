@@ -1,0 +1,114 @@
+package io.kha.internal.simulation.scripts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.simulation.base.Flags;
+import io.kha.internal.simulation.base.Json;
+import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.testing.SimulatedHost;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.ArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/**
+ * Renders a chart into Helm's record of a release. Of the language of templates this knows only values and the release's name and
+ * namespace; a template that needs more gives no objects. A chart from a repository is empty.
+ */
+record ChartTemplates(SimulatedHost host, String name, String namespace) {
+    private static final Pattern PLACE = Pattern.compile("\\{\\{ *(\\.[\\w.]+) *}}");
+
+    ObjectNode rendered(List<String> arguments) {
+        var release = Json.object();
+        var values = release.putObject("config");
+        arguments.stream()
+                .filter(argument -> argument.startsWith("--values="))
+                .forEach(file -> merge(values, Json.read(host.text(file.substring(9)))));
+        release.withObject("/info").put("description", Flags.value(arguments, "--description"));
+        var scope = Json.object().<ObjectNode>set("Values", Json.object());
+        scope.putObject("Release").put("Name", name).put("Namespace", namespace);
+        var files = files(arguments.get(4));
+        Json.readAll(files.getOrDefault("values.yaml", ""))
+                .forEach(defaults -> merge(scope.withObject("/Values"), defaults));
+        merge(scope.withObject("/Values"), values);
+        var metadata = Json.readAll(files.getOrDefault("Chart.yaml", "name: " + name));
+        if (metadata.isEmpty()) {
+            throw new OpFailure(1, "Error: validation: chart.metadata.name is required");
+        }
+        release.withObject("/chart").set("metadata", metadata.get(0));
+        var manifest = new StringBuilder();
+        files.forEach((file, text) -> {
+            var filled = PLACE.matcher(text)
+                    .replaceAll(place -> Matcher.quoteReplacement(
+                            scope.at(place.group(1).replace('.', '/')).asText()));
+            if (file.startsWith("crds/")) {
+                var data = Json.base64(text);
+                release.withArray("/chart/files").addObject().put("name", file).put("data", data);
+            } else if (file.matches("templates/.*\\.yaml") && !filled.contains("{{")) {
+                for (var document : filled.split("(?m)^---", -1)) {
+                    Json.readAll(document)
+                            .forEach(object -> add(
+                                    object,
+                                    "---\n# Source: " + name + "/" + file + "\n" + document + "\n",
+                                    release,
+                                    manifest));
+                }
+            }
+        });
+        return release.put("manifest", manifest.toString());
+    }
+
+    private static void add(ObjectNode object, String text, ObjectNode release, StringBuilder manifest) {
+        var annotations = object.at("/metadata/annotations");
+        if (annotations.has("helm.sh/hook")) {
+            var hook = release.withArray("/hooks").addObject().put("manifest", Json.yaml(object));
+            Stream.of(annotations.path("helm.sh/hook-delete-policy").asText().split(","))
+                    .forEach(hook.putArray("delete_policies")::add);
+        } else {
+            manifest.append(text);
+        }
+    }
+
+    private static void merge(ObjectNode into, JsonNode values) {
+        for (var field : values.properties()) {
+            if (field.getValue().isObject() && into.get(field.getKey()) instanceof ObjectNode beneath) {
+                merge(beneath, field.getValue());
+            } else {
+                into.set(field.getKey(), field.getValue().deepCopy());
+            }
+        }
+    }
+
+    /** The texts of a chart by their paths in its folder. */
+    private Map<String, String> files(String chart) {
+        var files = new TreeMap<String, String>();
+        if (!chart.startsWith(HelmScripts.FOLDER)) {
+            return files;
+        }
+        boolean packed = chart.endsWith(".tgz");
+        var in = new ByteArrayInputStream(
+                Objects.requireNonNull(HostParts.of(host).files.node(packed ? chart : chart + ".tar"))
+                        .bytes());
+        try (var tar = new TarArchiveInputStream(packed ? new GZIPInputStream(in) : in)) {
+            ArchiveInputStream<?> entries = tar; // as commons-compress before 1.26 has it
+            for (var entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
+                files.put(
+                        entry.getName().replaceFirst("[^/]*/", ""),
+                        new String(tar.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        } catch (IOException e) {
+            throw new OpFailure(1, "Error: file '" + chart + "' does not appear to be a gzipped archive");
+        }
+        return files;
+    }
+}
