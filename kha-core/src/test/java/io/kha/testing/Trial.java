@@ -14,6 +14,7 @@ import io.kha.fixtures.Fleets;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,7 +50,7 @@ final class Trial {
         POOLS,
         PROXIES_BROUGHT_UP,
         REPLACED_UNDER_PROXIES,
-        /** A bring-up whose first {@code kubeadm init} has failed. No seed has this kind by itself. */
+        /** A bring-up whose first {@code kubeadm init} has failed, and whose second ends unseen. No seed has this kind by itself. */
         INIT_FAILED;
 
         static Kind of(long seed) {
@@ -207,6 +208,14 @@ final class Trial {
 
     /** What is wrong, in one line; empty when nothing is. */
     String run(Map<String, String> wanted) {
+        if (kind == Kind.INIT_FAILED) { // by chance, one seed in thousands loses this answer
+            lab.fleet.failAt(
+                    point -> point.op() instanceof Op.Exec exec && exec.argv().contains("init"), Failure.lostAfter());
+        }
+        return judged(wanted);
+    }
+
+    private String judged(Map<String, String> wanted) {
         try {
             disturbed();
             chaos.end();
@@ -225,7 +234,7 @@ final class Trial {
     /** The same when nothing goes wrong. */
     String calm(Map<String, String> wanted) {
         chaos.end();
-        return run(wanted);
+        return judged(wanted);
     }
 
     private String line(String what) {
