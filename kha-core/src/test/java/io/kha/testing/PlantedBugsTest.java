@@ -44,8 +44,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedBugsTest {
 
     /** The seed that finds a bug, if it is not 0. */
-    private static final Map<Bug, Long> FIRST =
-            Map.of(Bug.BLIND_RETRY_OF_INIT, 1L, Bug.NO_SECOND_CHECK, 29L, Bug.NO_FENCING, 10L, Bug.FILES_IN_PLACE, 18L, Bug.RESTART_FORGOTTEN, 11L);
+    private static final Map<Bug, Long> FIRST = Map.of(
+            Bug.BLIND_RETRY_OF_INIT,
+            1L,
+            Bug.NO_SECOND_CHECK,
+            29L,
+            Bug.NO_FENCING,
+            10L,
+            Bug.FILES_IN_PLACE,
+            18L,
+            Bug.RESTART_FORGOTTEN,
+            11L);
 
     /** A bug, what there is to do while it is looked for, and the invariants that may find it. */
     enum Bug implements Plant {

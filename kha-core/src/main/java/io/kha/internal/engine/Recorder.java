@@ -89,7 +89,11 @@ final class Recorder {
 
     private void write(Host master, Op op, boolean again) {
         told.add(master);
-        var epoch = connections.epochRetaken(master);
+        write(master, op, connections.epoch(master), again);
+    }
+
+    /** A second try locks the host anew, which may have rebooted. */
+    private void write(Host master, Op op, Tasks.Work<Long> epoch, boolean again) {
         connections
                 .tasks()
                 .submit(
@@ -102,7 +106,7 @@ final class Recorder {
                                 return;
                             }
                             if (again) {
-                                write(master, op, false);
+                                write(master, op, connections.epochRetaken(master), false);
                             } else if (trouble != null) {
                                 warn(master.name(), String.valueOf(trouble.getMessage()));
                             } else if (reply != null) {
