@@ -11,6 +11,7 @@ import io.kha.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,6 +42,13 @@ class EarlierPlansTest extends WithSeededHosts {
 
     private boolean hasLaterObject() {
         return fleet.ask("GET", MAPS + "/later", "", "").found();
+    }
+
+    /** A restore's plan has the digest of its snapshot, and the simulated objects of 6edc1b59 had no managed fields. */
+    @Override
+    void running(Consumer<Cluster.Builder> change) {
+        super.running(change);
+        Internals.withoutManagedFields(fleet);
     }
 
     private void createLaterObject() {

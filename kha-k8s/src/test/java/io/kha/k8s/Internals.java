@@ -88,6 +88,14 @@ final class Internals {
         }
     }
 
+    /** Changes the stored objects in place, so that none gets a new version. */
+    static void withoutManagedFields(SimulatedFleet fleet) {
+        for (var running : EtcdClusters.in(fleet).running()) {
+            running.cluster().objects.all().values().forEach(it -> it.withObject("/metadata")
+                    .remove("managedFields"));
+        }
+    }
+
     /** The serial numbers of the certificates that the simulated kubeadm issues, on which the digests of a saved plan depend. */
     static void seed(SimulatedFleet fleet, SecureRandom random) {
         var issuer = field(field(FleetParts.of(fleet), "clients"), "issuer");

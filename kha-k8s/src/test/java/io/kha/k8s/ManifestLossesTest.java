@@ -214,6 +214,10 @@ class ManifestLossesTest {
 
     @Test
     void aMissingCorefileIsReported_andMadeAgain() {
+        send(
+                "PATCH",
+                "/apis/apps/v1/namespaces/kube-system/deployments/coredns", // the simulated one mounts nothing
+                "{spec: {template: {spec: {volumes: [{name: config-volume, configMap: {name: coredns}}]}}}}");
         for (var cluster : List.of(PLAIN, PLAIN.with(c -> c.dns(d -> d.upstream("10.1.0.2"))))) {
             send("DELETE", COREFILE, "");
             says(kha.verify(cluster).findings(), "the ConfigMap kube-system/coredns is missing");

@@ -350,7 +350,8 @@ class PoolsTest {
         assertEquals(GPUS.kubelet(), found.node(GPU).kubelet());
         assertEquals(Map.of(), found.node(PLAIN).kubelet());
         assertEquals(
-                List.of("prod"), found.warnings().stream().map(Problem::where).toList());
+                List.of("endpoint", "prod"), // kha's VIP is read back, and has one master
+                found.warnings().stream().map(Problem::where).toList());
     }
 
     @Test

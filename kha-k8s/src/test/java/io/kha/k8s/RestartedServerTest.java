@@ -79,6 +79,7 @@ class RestartedServerTest {
         assumeTrue(programs.isPresent(), "no kube-apiserver of 1.34 or later and etcd in the lab's cache");
         try (var server = new ApiServer(programs.get(), folder)) {
             server.endEtcd();
+            Thread.sleep(2000); // for a second, the apiserver repeats what it last knew of etcd
             var hosts = List.<Connection>of(new LoopbackHost().route("192.168.60.80:8443", server.port));
             var e = assertTimeout(
                     Duration.ofSeconds(30),

@@ -4,7 +4,7 @@
 - why: kha made the file, has its name on it, and can make it again from the definition and the hosts
   ops: [write /run/kha*, write /etc/kha/*, write /usr/local/lib/kha/*, write /usr/local/sbin/kha-*, write /etc/kubernetes/kha-*,
     write /etc/systemd/*kha*, write /etc/sysctl.d/*kha*, write /etc/modules-load.d/kha*, write /etc/NetworkManager/*kha*, write /etc/apt/*/kha-*,
-    write /etc/yum.repos.d/kha-*, write /etc/pki/rpm-gpg/kha-*, write /etc/cni/net.d/10-kha.conflist]
+    write /etc/yum.repos.d/kha-*, write /etc/pki/rpm-gpg/kha-*, write /etc/cni/net.d/10-kha.conflist, write /etc/docker/kha-*]
 - why: kha notes what it has done, or adds a copy under a name that is not taken
   ops: [write /var/lib/kha/*, write */member/kha-*]
 - why: the note only says that a piece of work has not ended
@@ -58,7 +58,7 @@
     binaries/flanneld-set, upgrade/containerd, upgrade/control-plane, upgrade/kubelet, upgrade/kubelet-flags, snapshot/upgrade,
     snapshot/rotation, snapshot/restore, backup/snapshot, timer/set, node/files, restore/prepared, binaries/control-plane, binaries/node,
     binaries/flanneld, binaries/expired]
-  ops: [write /usr/bin/kube*, write /usr/local/*, write /opt/cni/bin/*, write /opt/kubernetes/bin/*, write /etc/systemd/system/kubelet.service*,
+  ops: [write /usr/bin/kube*, write /usr/bin/crictl, write /usr/local/*, write /opt/cni/bin/*, write /opt/kubernetes/bin/*, write /etc/systemd/system/kubelet.service*,
     remove /opt/kubernetes/bin/*, remove /usr/local/bin/etcd.new, remove /usr/bin/kubelet.next]
 - why: only modes and owners change
   steps: [hardening/host, hardening/undone, hardening/stacked]
@@ -72,8 +72,11 @@
   steps: [pki/etcd-client, pki/etcd-members, etcd/renewed, binaries/certificates, binaries/kubeconfigs, binaries/expired, binaries/signed,
     binaries/control-plane-set, binaries/node-set, kubeadm/expired, kubeadm/renewed, kubelet/certificate, kubelet/expired, settings/kubelet,
     settings/kubelet-state, existing-etcd/files]
-  ops: [write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*.crt, remove /etc/kubernetes/pki/existing-etcd/*, write */pki/kubelet*,
+  ops: [write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*.crt, write */pki/kubelet*,
     remove */pki/kubelet*, script kubeconfig, script renew, script renew-kubelet]
+- why: the definition names these paths for etcd's credentials, and a running master gets new ones only after etcd has accepted them
+  steps: [existing-etcd/files]
+  ops: [write *, remove *]
 - why: the step refuses a kubeconfig that has another cluster
   steps: [kubeadm/kubectl-users]
   ops: [write */.kube/config]
@@ -140,6 +143,12 @@
   ops: [run /usr/local/sbin/kha-pod-routes]
 
 # The API
+- why: the master is dead, and the definition has another host in its place; leaving/nodes names what goes with it
+  steps: [upgrade/dead-nodes]
+  ops: [delete /api/v1/nodes/*]
+- why: the record is kha's, and the definition has no settings of the DNS any more
+  steps: [dns/settings]
+  ops: [delete */configmaps/kha-dns]
 - why: the node came with the backup, and its host is gone or was installed anew
   steps: [restore/nodes]
   ops: [delete /api/v1/nodes/*]
@@ -165,11 +174,11 @@
   steps: [leaving/drained, reset/drained, runtime/docker-proxy, settings/kubelet-state, upgrade/containerd, upgrade/host, upgrade/kubelet, upgrade/runtime]
   ops: [script drain, script uncordon, script leave-docker, script reboot-if-needed]
 - why: named
-  steps: [leaving/nodes, reset/nodes, upgrade/dead-nodes, nodes/marks]
+  steps: [leaving/nodes, reset/nodes, nodes/marks]
   ops: [delete /api/v1/nodes/*, patch /api/v1/nodes/*]
 - why: named
   steps: [leaving/reset, reset/host, destroy/cluster]
-  ops: [script reset, script sysctl-back, write *, remove *, sysctl *, run *]
+  ops: [script reset, script sysctl-back, script distrust, script docker-bridge, write *, remove *, sysctl *, run *]
 - why: named
   steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
   ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,

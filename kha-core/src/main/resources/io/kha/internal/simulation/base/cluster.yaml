@@ -39,8 +39,6 @@ spec:
         - name: coredns
           image: ${coredns}
           resources: {limits: {memory: 170Mi}, requests: {cpu: 100m, memory: 70Mi}}
-      volumes:
-        - {name: config-volume, configMap: {name: coredns}}
 ---
 path: /api/v1/namespaces/kube-system/configmaps/coredns
 data:
