@@ -71,7 +71,7 @@
 - why: a certificate, its key or a kubeconfig is replaced by a new one from the cluster's authorities
   steps: [pki/etcd-client, pki/etcd-members, etcd/renewed, binaries/certificates, binaries/kubeconfigs, binaries/expired, binaries/signed,
     binaries/control-plane-set, binaries/node-set, kubeadm/expired, kubeadm/renewed, kubelet/certificate, kubelet/expired, settings/kubelet,
-    settings/kubelet-state, existing-etcd/files]
+    settings/kubelet-state]
   ops: [write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*.crt, write */pki/kubelet*,
     remove */pki/kubelet*, script kubeconfig, script renew, script renew-kubelet]
 - why: the definition names these paths for etcd's credentials, and a running master gets new ones only after etcd has accepted them
