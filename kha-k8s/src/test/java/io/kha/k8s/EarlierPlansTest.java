@@ -112,6 +112,7 @@ class EarlierPlansTest extends WithSeededHosts {
     @Test
     void aRestoreFromAKeptSnapshot() throws IOException {
         running(c -> {});
+        Internals.lastVersion(fleet, 1088); // as the bring-up of 6edc1b59 left it, with one request less at its end
         kha.apply(restore()).orThrow(); // which keeps a snapshot first
         createLaterObject();
         kha.restore(cluster, kha.snapshots(cluster).get(0));

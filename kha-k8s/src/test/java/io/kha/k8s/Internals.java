@@ -96,6 +96,17 @@ final class Internals {
         }
     }
 
+    /** Sets the counter of the objects' versions, which each request moves on. */
+    static void lastVersion(SimulatedFleet fleet, long version) {
+        try {
+            for (var running : EtcdClusters.in(fleet).running()) {
+                accessible(running.cluster().objects, "version").set(running.cluster().objects, version);
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the simulation counts versions elsewhere now", e);
+        }
+    }
+
     /** The serial numbers of the certificates that the simulated kubeadm issues, on which the digests of a saved plan depend. */
     static void seed(SimulatedFleet fleet, SecureRandom random) {
         var issuer = field(field(FleetParts.of(fleet), "clients"), "issuer");
