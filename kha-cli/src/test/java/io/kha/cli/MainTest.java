@@ -139,7 +139,8 @@ class MainTest {
                 kha(0, "verify --deep --json").json().path("checks").toString().contains("deep/network"));
         assertEquals(5, kha(0, "status --json").json().path("hosts").size());
         kha(0, "kubeconfig ./config").says("--context kubernetes-admin@");
-        kha(0, "kubeconfig ./config --for ada --group developers").says("--context ada@prod", "kubernetes-admin@prod");
+        kha(0, "kubeconfig ./config --for ada --group developers")
+                .says("--context ada@prod", "also has the credentials of kubernetes-admin@");
         kha(0, "adopt 10.0.0.11 -f ./found.yaml");
         assertEquals(2, Definition.read(folder.resolve("found.yaml")).workers().size());
         kha(0, "drill --yes --parts scheduler --html ./drill.html").says("scheduler");
@@ -424,7 +425,7 @@ class MainTest {
                 .filter(line -> line.matches("  \\w.*"))
                 .map(line -> line.strip().replaceFirst(" .*", ""))
                 .toList();
-        assertEquals(19, commands.size());
+        assertEquals(20, commands.size());
         var completion = kha(0, "completion");
         for (var command : commands) {
             kha(0, command + " --help").says("Example", "kha " + command);

@@ -136,6 +136,10 @@ public final class BringUp {
                 for (var item :
                         Doc.parse(((ApiAnswer) answer).body()).at("items").items()) {
                     var metadata = item.at("metadata").json().getAsJsonObject();
+                    if (metadata.has("managedFields")) { // a simulated time tells only how many requests came before
+                        metadata.getAsJsonArray("managedFields")
+                                .forEach(it -> it.getAsJsonObject().remove("time"));
+                    }
                     if (list.equals(PODS)) {
                         metadata.remove("resourceVersion");
                         metadata.remove("generation");

@@ -92,6 +92,7 @@ class RecordedPlansTest extends WithRecordedPlans {
                         .plainHttp()
                         .flanneld("0.14.0")
                         .withoutDns()));
+        fleet.host("w1").write("/etc/sysconfig/flanneld", "FLANNEL_OPTIONS=-iface=eth1\n"); // from a package
         record("bring-up", kha.plan(old));
     }
 

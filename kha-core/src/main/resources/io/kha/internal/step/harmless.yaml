@@ -25,7 +25,8 @@
     images/mirrors-used, runtime/access, runtime/access-changed, runtime/docker-proxy, runtime/settings, runtime/settings-used,
     kubernetes/packages, etcd/guarded, endpoint/absent-proxies, hardening/modes-released, hardening/undone, settings/kubelet-state,
     charts/helm-removed, runtime/programs, upgrade/runtime, upgrade/containerd, upgrade/host, upgrade/kubelet]
-  ops: [remove /var/lib/kha/reset-begun, remove /var/lib/kha/pinned-images, remove /var/lib/kha/containerd-*, remove /var/lib/kha/settings/*,
+  ops: [remove /var/lib/kha/reset-begun, remove /var/lib/kha/pinned-images, remove /var/lib/kha/containerd-restart, remove /var/lib/kha/containerd-unread,
+    remove /var/lib/kha/settings/*,
     remove /etc/kha/*, remove /etc/*/kha-*, remove /etc/*-kha*, remove /usr/local/lib/kha/helm]
 - why: only kha's own lines change, or a line that keeps Kubernetes from running; the host's own bridge, and its containerd's
     configuration in a move from Docker, are copied first
@@ -133,7 +134,7 @@
     patch */configmaps/kubeadm-config]
 - why: the units and their settings follow from the definition
   steps: [binaries/control-plane, binaries/control-plane-set, binaries/node, binaries/node-set, binaries/flanneld, binaries/flanneld-set,
-    binaries/expired, upgrade/kubelet, upgrade/control-plane, restore/serving]
+    binaries/expired, upgrade/kubelet, upgrade/control-plane, restore/serving, settings/kubelet-state]
   ops: [write /etc/systemd/system/*, write /etc/kubernetes/*, write /etc/sysconfig/flanneld, write /var/lib/kubelet/config.yaml]
 - why: the step refuses to change a network that pods use
   steps: [binaries/flannel-network, binaries/docker-bridge]

@@ -23,9 +23,9 @@ final class PodStandard {
             0,
                     "kernel.shm_rmid_forced|net.ipv4.(ip_local_port_range|tcp_syncookies|ping_group_range|ip_unprivileged_port_start)",
             27, "net.ipv4.ip_local_reserved_ports",
-            29, "net.ipv4.tcp_(keepalive_(time|intvl|probes)|fin_timeout)",
+            29, "net.ipv4.(tcp_keepalive_time|tcp_keepalive_intvl|tcp_keepalive_probes|tcp_fin_timeout)",
             32, "net.ipv4.tcp_[rw]mem",
-            37, "net.ipv4.tcp_(slow_start_after_idle|notsent_lowat)");
+            37, "net.ipv4.(tcp_slow_start_after_idle|tcp_notsent_lowat)");
 
     private final NavigableSet<String> found = new TreeSet<>();
     private final JsonNode spec;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.Sample;
 import io.kha.k8s.BringUp;
 import io.kha.k8s.Effects;
@@ -111,7 +112,10 @@ class ApiCrashTest {
                         "point kube-proxy at https://10.0.0.80:8443 if needed",
                         "restart kube-proxy's pods if they run with an older configuration",
                         "apply DaemonSet kube-flannel/kube-flannel-ds"),
-                MENDING.effects().stream().map(e -> e.op().describe()).toList());
+                MENDING.effects().stream()
+                        .filter(e -> !HistoryWrites.is(e.op()))
+                        .map(e -> e.op().describe())
+                        .toList());
     }
 
     @Test
