@@ -68,7 +68,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
 
     /**
      * Refuses a plan once a later apply has ended, or once one of another definition has begun after the plan's own. A plan in memory may be
-     * applied twice, so there only other definitions count.
+     * applied twice, and one of an earlier release cannot tell which applies are later, so for these only other definitions count.
      */
     Optional<Failure> overtaken(Plan plan, Fleet fleet) {
         boolean assembled = plan.format() > 2 && plan.identity().isEmpty() && !plan.updatesHistory(); // by Plan.of
@@ -82,8 +82,8 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 // data.
                 .filter(later -> plan.format() > 2 || later.operation().equals(APPLY))
                 .filter(later -> later.ended() || later.number() > plan.revision() + 1)
-                .filter(later ->
-                        (later.ended() && plan.saved()) || !later.form().equals(form(fleet)))
+                .filter(later -> (later.ended() && plan.saved() && plan.format() > 2)
+                        || !later.form().equals(form(fleet)))
                 .findFirst()
                 .map(later -> Refusal.of(
                         History.keepers(fleet).get(0).name(),
