@@ -165,7 +165,8 @@ public final class FieldManagers {
             for (var field : own) {
                 var node = tree;
                 for (var key : field) {
-                    node = node.withObjectProperty(key);
+                    // Jackson 2.15 has no withObjectProperty.
+                    node = node.get(key) instanceof ObjectNode there ? there : node.putObject(key);
                 }
             }
         });
