@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One changed line takes a cluster through the two versions in {@code KHA_LAB_UPGRADES}, while one worker is held and a Service is under load. */
+/** One changed line takes a cluster through the two versions in {@code KHA_LAB_UPGRADES}, while one worker is held and the API and a Service are under load. */
 @Tag("proof")
 class StagesOnHostsTest {
     @Test
@@ -40,10 +40,11 @@ class StagesOnHostsTest {
         var kubelet = script.ssh("worker-2", "pidof kubelet");
         var last = first.replace("kubernetes: " + versions[0], "kubernetes: " + versions[2]);
         String plans;
-        try (var web = new Load(
-                SocketFactory.getDefault(),
-                new InetSocketAddress(cluster.masters().get(0).address(), 30080),
-                "/")) {
+        try (var api = Load.onApi(cluster, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"));
+                var web = new Load(
+                        SocketFactory.getDefault(),
+                        new InetSocketAddress(cluster.masters().get(0).address(), 30080),
+                        "/")) {
             user.write("cluster.yaml", last);
             plans = user.types("kha apply --diff --confirm prod");
             System.out.println("    service: " + web);
@@ -57,6 +58,10 @@ class StagesOnHostsTest {
             user.hasCluster(versions[2]);
             System.out.println("    service: " + web);
             assertEquals(0, web.failures(), web::toString);
+            System.out.println("    API: " + api);
+            if (cluster.masters().size() > 1) { // a single apiserver is away while it restarts
+                assertEquals(0, api.failures(), api::toString);
+            }
         }
         // An apply does no more than its plan shows.
         for (var worker : cluster.workers()) {

@@ -15,7 +15,7 @@
     run firewall-*cmd *--add-*, run ufw allow *, run semanage port -a *, run groupadd *, run useradd *]
 - why: a program starts again, or reads its settings again; pods and data stay
   ops: [run systemctl reload *, run systemctl restart *, run docker restart kha-etcd, script end-control-plane, script restart-containerd,
-    script restart-pod, script restart-running, script node-moved]
+    script restart-master, script restart-pod, script restart-running, script node-moved]
 - why: the container is kha's, and has its data on the host
   ops: [container kha-*, run docker stop kha-*, run docker rm kha-*]
 

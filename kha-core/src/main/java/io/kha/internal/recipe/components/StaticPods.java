@@ -67,8 +67,7 @@ public record StaticPods(Cluster cluster) implements Components {
      * off. It also starts the new pods before it ends the former ones, and their programs would fail on the ports.
      */
     private static Op restartKubelet() {
-        return HostScript.of("end-control-plane", "restart", "kube-scheduler", MANAGER, "kube-apiserver")
-                .detached(Duration.ofMinutes(3), Map.of());
+        return HostScript.of("restart-master", "kube-scheduler", MANAGER).detached(Duration.ofMinutes(3), Map.of());
     }
 
     /**

@@ -99,13 +99,8 @@ final class HostScripts implements Program {
             case "restore-discard" ->
                 List.of(arguments.get(0) + "/restored/member", arguments.get(1)).forEach(host::delete);
             case "restore-write" -> RestoreScripts.write(host);
-            case "end-control-plane" -> { // simulated static pods end with their kubelet
-                if (arguments.get(0).equals("stop")) {
-                    host.stop("kubelet.service");
-                } else {
-                    HostParts.of(host).units.restart("kubelet.service", false);
-                }
-            }
+            case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet
+            case "restart-master" -> HostParts.of(host).units.restart("kubelet.service", false);
             case "set-control-plane", "set-control-plane-files" ->
                 new ChangeScripts(host).setControlPlane(input, arguments);
             case "restore-addons" -> new ChangeScripts(host).restoreAddons();
