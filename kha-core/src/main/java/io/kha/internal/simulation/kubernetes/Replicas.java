@@ -160,7 +160,7 @@ final class Replicas {
         return object.at("/metadata/name").asText();
     }
 
-    private static ObjectNode pod(ObjectNode owner, String which, boolean replicas) {
+    private ObjectNode pod(ObjectNode owner, String which, boolean replicas) {
         var template = owner.at("/spec/template");
         var pod = template instanceof ObjectNode t ? t.deepCopy() : Json.object();
         Credentials.mount(pod);
@@ -180,6 +180,7 @@ final class Replicas {
                 .put("name", controller)
                 .put("uid", owner.at("/metadata/uid").asText())
                 .put("controller", true);
-        return pod;
+        // Among a thousand pods, two often get the same five digits.
+        return pods.containsKey(Controllers.key(pod)) ? pod(owner, which + "+", replicas) : pod;
     }
 }
