@@ -1,0 +1,162 @@
+package io.kha.examples.bench;
+
+import io.kha.Cluster;
+import io.kha.Definition;
+import io.kha.Kha;
+import io.kha.Plan;
+import io.kha.testing.SimulatedFleet;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import javax.management.JMException;
+import javax.management.ObjectName;
+
+/** What the plan of an upgrade costs with few workers and with ten times as many, each with thirty pods. Fails if that is over 12 times as much. */
+final class ForecastBench {
+    private static final int LIMIT = 12;
+    private static final int TURNS = 3;
+    private static final String CPU = "CPU, ms";
+    private static final String ALLOCATED = "allocated, MB";
+
+    private static final String POD = """
+            {"metadata":{"name":"%1$s-%2$d","namespace":"shop","labels":{"app":"%1$s"},"ownerReferences":[{"kind":"StatefulSet","name":"%1$s","controller":true}]},
+            "spec":{%5$s"nodeName":"%3$s","containers":[{"resources":{"requests":{"cpu":"%4$dm"}}}]},
+            "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}""";
+    private static final String SERVICE = """
+            {"metadata":{"name":"%1$s","namespace":"shop"},"spec":{"selector":{"app":"%1$s"}}}""";
+    private static final String BUDGET = """
+            {"metadata":{"name":"%1$s","namespace":"shop"},"spec":{"selector":{"matchLabels":{"app":"%1$s"}}},
+            "status":{"expectedPods":3,"currentHealthy":3,"desiredHealthy":2,"disruptionsAllowed":1}}""";
+    private static final String VOLUME = """
+            {"metadata":{"name":"%1$s"},"spec":{"claimRef":{"namespace":"shop","name":"%1$s"},
+            "nodeAffinity":{"required":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["%2$s"]}]}]}}}}""";
+    private static final String CLAIM = """
+            "volumes":[{"persistentVolumeClaim":{"claimName":"%s"}}],""";
+    private static final String SELECTOR = """
+            "nodeSelector":{"kubernetes.io/hostname":"%s"},""";
+    private static final String APART = """
+            "affinity":{"podAntiAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":[{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"%s"}}}]}},""";
+
+    private final Cluster cluster;
+    private final SimulatedFleet fleet;
+    private final Map<String, List<String>> objects = new HashMap<>();
+
+    /** The workloads that a volume or a selector ties to their nodes. */
+    private final Set<String> pinned = new TreeSet<>();
+
+    private ForecastBench(int workers) {
+        cluster = Definition.parse(ScaleBench.definition("flannel", workers));
+        fleet = SimulatedFleet.of(cluster);
+        try (var kha = Kha.over(fleet)) {
+            kha.apply(kha.plan(cluster.with(c -> c.kubernetes("1.35.6")))).orThrow();
+        }
+        for (int i = 0; i < 10 * workers; i++) {
+            addWorkload(i);
+        }
+    }
+
+    /** FEW */
+    public static void main(String[] args) throws JMException {
+        int few = Integer.parseInt(args[0]);
+        var large = new ForecastBench(10 * few).figures();
+        var small = new ForecastBench(few).figures(); // last, when the JVM is at its quickest
+        System.out.printf("%-40s %10d %10d %7s%n", "workers", few, 10 * few, "ratio");
+        var over = new ArrayList<String>();
+        small.forEach((figure, first) -> {
+            double second = large.getOrDefault(figure, Double.NaN);
+            System.out.printf("%-40s %10.0f %10.0f %7.1f%n", figure, first, second, second / first);
+            if (second > LIMIT * first && !figure.equals(CPU)) { // which depends on the machine's load
+                over.add(figure);
+            }
+        });
+        if (!over.isEmpty()) {
+            throw new IllegalStateException("more than " + LIMIT + " times as much: " + over);
+        }
+    }
+
+    private void addWorkload(int number) {
+        var app = "app" + number;
+        add("/api/v1/services", SERVICE.formatted(app));
+        add("/apis/policy/v1/poddisruptionbudgets", BUDGET.formatted(app));
+        for (int i = 0; i < 3; i++) {
+            var node = cluster.workers()
+                    .get((3 * number + i) % cluster.workers().size())
+                    .name();
+            var spec =
+                    switch (number % 10) {
+                        case 0 -> {
+                            add("/api/v1/persistentvolumes", VOLUME.formatted(app + "-" + i, node));
+                            yield CLAIM.formatted(app + "-" + i);
+                        }
+                        case 1 -> SELECTOR.formatted(node);
+                        case 2 -> APART.formatted(app);
+                        default -> "";
+                    };
+            add("/api/v1/pods", POD.formatted(app, i, node, 900 + number % 199, spec));
+        }
+        if (number % 10 < 2) {
+            pinned.add("shop/StatefulSet/" + app);
+        }
+    }
+
+    private void add(String list, String object) {
+        objects.computeIfAbsent(list, path -> new ArrayList<>()).add(object);
+    }
+
+    private Map<String, Double> figures() throws JMException {
+        var without = plans(Map.of(), Set.of());
+        var figures = plans(objects, pinned);
+        figures.put(
+                "of these for the pods, MB",
+                figures.getOrDefault(ALLOCATED, 0.0) - without.getOrDefault(ALLOCATED, 0.0));
+        figures.put("workloads that fit on no other node", (double) pinned.size());
+        return figures;
+    }
+
+    /** The least of each figure. */
+    private Map<String, Double> plans(Map<String, List<String>> added, Set<String> expected) throws JMException {
+        var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        var figures = new LinkedHashMap<String, Double>();
+        var hosts = new FleetWithPods(fleet, added);
+        try (var kha = Kha.over(hosts)) {
+            for (int turn = 0; turn < TURNS; turn++) {
+                System.gc();
+                long memory = allocated();
+                long cpu = system.getProcessCpuTime();
+                var plan = kha.plan(cluster);
+                figures.merge("reads of the API", (double) hosts.reads.getAndSet(0), Math::min);
+                figures.merge("their answers, kB", hosts.bytes.getAndSet(0) / 1e3, Math::min);
+                figures.merge(CPU, (system.getProcessCpuTime() - cpu) / 1e6, Math::min);
+                figures.merge(ALLOCATED, (allocated() - memory) / 1e6, Math::min);
+                requireForecast(plan, expected);
+            }
+        }
+        return figures;
+    }
+
+    private static void requireForecast(Plan plan, Set<String> expected) {
+        var named = Pattern.compile("shop/StatefulSet/\\w+")
+                .matcher(plan.problems().toString())
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
+        if (!plan.errors().isEmpty() || !named.equals(expected)) {
+            throw new IllegalStateException(
+                    "expected no error, and warnings of " + expected.size() + " workloads: " + plan.problems());
+        }
+    }
+
+    /** By all threads, also those that have ended. Java 17 has this since 17.0.9, so it is asked for by name. */
+    private static long allocated() throws JMException {
+        return (long) ManagementFactory.getPlatformMBeanServer()
+                .getAttribute(new ObjectName(ManagementFactory.THREAD_MXBEAN_NAME), "TotalThreadAllocatedBytes");
+    }
+}
