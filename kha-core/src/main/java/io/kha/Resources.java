@@ -15,7 +15,6 @@ import io.kha.internal.operations.Inventories;
 import io.kha.internal.operations.KeptSnapshots;
 import io.kha.internal.operations.RehearsalRun;
 import io.kha.internal.operations.Restores;
-import io.kha.internal.operations.RunningVersions;
 import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.step.Check;
@@ -122,7 +121,7 @@ final class Resources implements AutoCloseable {
     }
 
     List<Cluster> stages(Cluster cluster) throws InterruptedException {
-        return new UpgradeStages(cluster, RunningVersions.of(engine, resolved(cluster))).all();
+        return UpgradeStages.of(engine, cluster, resolved(cluster));
     }
 
     List<Revision> history(Cluster cluster) throws InterruptedException {

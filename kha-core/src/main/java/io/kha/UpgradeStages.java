@@ -1,7 +1,9 @@
 package io.kha;
 
+import io.kha.internal.engine.Engine;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.operations.RunningVersions;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.node.WorkersBehind;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
@@ -26,7 +28,7 @@ final class UpgradeStages {
     private final Map<Host, Version> workers = new LinkedHashMap<>();
 
     /** Keeps the target's DNS names, which each plan looks up for itself. */
-    UpgradeStages(Cluster target, RunningVersions running) {
+    private UpgradeStages(Cluster target, RunningVersions running) {
         this.target = target;
         this.masters = running.masters();
         this.joining =
@@ -36,7 +38,15 @@ final class UpgradeStages {
         target.workers().forEach(worker -> workers.computeIfAbsent(worker, it -> byName.get(it.name())));
     }
 
-    List<Cluster> all() {
+    /** The command asks after every refused plan, so the workers are read only if the masters have a minor version to go. */
+    static List<Cluster> of(Engine engine, Cluster target, Cluster resolved) throws InterruptedException {
+        var ofMasters = new UpgradeStages(target, RunningVersions.of(engine, resolved, resolved.masters()));
+        return ofMasters.versions().isEmpty()
+                ? List.of(target)
+                : new UpgradeStages(target, RunningVersions.of(engine, resolved, Where.nodes(resolved))).all();
+    }
+
+    private List<Cluster> all() {
         var versions = versions();
         versions.stream().findFirst().ifPresent(first -> joining.forEach(worker -> workers.put(worker, first)));
         var stages = new ArrayList<Cluster>();

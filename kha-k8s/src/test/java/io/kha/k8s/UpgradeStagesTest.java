@@ -100,6 +100,14 @@ class UpgradeStagesTest {
     }
 
     @Test
+    void withoutANewMinorVersionNoWorkerIsAsked() {
+        build("external", "1.32.3");
+        assertEquals(List.of(cluster), kha.stages(cluster));
+        assertEquals(1, fleet.executions().get("m1"));
+        assertEquals(0, fleet.executions().getOrDefault("w1", 0));
+    }
+
+    @Test
     void aTypoInAVersionBeginsNoStage() {
         build("external", "1.32.3");
         says(assertThrows(KhaException.class, () -> kha.stages(at("1.53.6"))), "check the version");

@@ -4,16 +4,14 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.step.ApiRequests;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
-import io.kha.transport.Content;
-import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A number in the Kubernetes API that only grows. A read of less than was confirmed before means that a write was lost. Thread-safe. */
@@ -75,13 +73,7 @@ final class Counter {
 
     /** Removes the object. */
     static void remove(Connection api) throws InterruptedException {
-        api.execute(
-                new Batch(
-                        List.of(new Op.Api(
-                                "delete ConfigMap", "DELETE", PATH, "application/json", Content.of(""), Map.of())),
-                        List.of(),
-                        1),
-                Watch.NONE);
+        api.execute(new Batch(List.of(ApiRequests.of("DELETE", PATH, "")), List.of(), 1), Watch.NONE);
     }
 
     private static boolean write(Connection api, String method, String path, int number, String version)
@@ -92,7 +84,7 @@ final class Counter {
             metadata.put("resourceVersion", version); // an older write that arrives late is refused
         }
         object.putObject("data").put("writes", String.valueOf(number));
-        var op = new Op.Api("count", method, path, "application/json", Content.of(object.toString()), Map.of());
+        var op = ApiRequests.of(method, path, object.toString());
         return api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE)
                 .results()
                 .get(0)

@@ -6,7 +6,6 @@ import io.kha.Version;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
@@ -29,15 +28,15 @@ import java.util.Optional;
  */
 public record RunningVersions(List<Version> masters, Map<Host, Version> workers, List<Host> joining) {
 
-    /** Executes once on each node. */
-    public static RunningVersions of(Engine engine, Cluster cluster) throws InterruptedException {
+    /** Executes once on each of these nodes. */
+    public static RunningVersions of(Engine engine, Cluster cluster, List<Host> nodes) throws InterruptedException {
         Read<?> kubelet =
                 cluster.binaries().isPresent() ? Read.text(UnitProgram.KUBELET.unitPath()) : KubernetesPresent.KUBELET;
-        var fleet = engine.read(cluster, Where.nodes(cluster), host -> Lists.with(Pending.versionReads(), kubelet));
+        var fleet = engine.read(cluster, nodes, host -> Lists.with(Pending.versionReads(), kubelet));
         var masters = new ArrayList<Version>();
         var workers = new HashMap<Host, Version>();
         var joining = new ArrayList<Host>();
-        for (var node : fleet.answering(Where.nodes(cluster))) {
+        for (var node : fleet.answering(nodes)) {
             var seen = fleet.seen(node);
             var has = Known.orEmpty(() -> kubelet(seen, cluster));
             if (cluster.workers().contains(node)) {

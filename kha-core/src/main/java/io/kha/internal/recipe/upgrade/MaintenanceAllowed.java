@@ -103,8 +103,10 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
     }
 
     private static Optional<Decision> wrongHost(Fleet fleet) {
-        for (var host : fleet.cluster().leaving()) {
-            for (var node : ApiLists.items(fleet, ApiLists.NODES)) {
+        var hosts = fleet.cluster().leaving();
+        var nodes = hosts.isEmpty() ? List.<JsonNode>of() : ApiLists.items(fleet, ApiLists.NODES);
+        for (var host : hosts) {
+            for (var node : nodes) {
                 var name = ApiLists.name(node);
                 if (name.equals(host.name()) && !fleet.answers(host) && isReady(node)) {
                     return Optional.of(

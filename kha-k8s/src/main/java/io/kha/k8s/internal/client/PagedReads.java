@@ -6,13 +6,13 @@ import io.kha.transport.ApiAnswer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Reads the pods of all namespaces in pages, because a large cluster has more of them than fit into one answer. */
+/** Reads all pods, or all of a namespace, in pages, because a large cluster has more of them than fit into one answer. */
 final class PagedReads {
     private PagedReads() {}
 
     /** The whole answer for a path, or the answer for the first page that failed. */
     static ApiAnswer get(Reach reach, String path) throws InterruptedException {
-        if (!path.matches("/api/v1/pods(\\?.*)?")) {
+        if (!path.matches("/api/v1/pods(\\?.*)?|/api/v1/namespaces/[^/]+/pods")) {
             return reach.ask(Request.get(path));
         }
         var paged = path + (path.contains("?") ? "&" : "?") + "limit=500";

@@ -65,7 +65,7 @@ public final class Wait {
     /** The answer to a GET; empty if there is none, because the failure is told without its cause then. */
     private String body(String path) {
         try {
-            return reach.ask(Request.get(path)).body();
+            return PagedReads.get(reach, path).body();
         } catch (TransportException e) {
             return "";
         } catch (InterruptedException e) {

@@ -95,7 +95,10 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
             return Decision.satisfied();
         }
         var stored = stored(api);
-        var all = marksOf(wanted);
+        if (due.stream().allMatch(each -> marks(stored, each, each.digest()).equals(marksOf(each)))) {
+            return Decision.satisfied();
+        }
+        var all = marksOf(wanted); // only these tell whether an object's marks have room
         if (due.stream()
                 .allMatch(each -> marks(stored, each, each.digest()).equals(all.get(FoundObjects.key(each.path()))))) {
             return Decision.satisfied();
@@ -109,11 +112,15 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
         return noting(fleet.cells().content(cell, Content::of));
     }
 
+    private static String marksOf(Desired object) {
+        return FoundObjects.encoded(FieldMarks.of(object.body()));
+    }
+
     private static Map<String, String> marksOf(List<Desired> objects) {
         var all = new TreeMap<String, String>();
         int size = 0;
         for (var each : objects) {
-            var marks = FoundObjects.encoded(FieldMarks.of(each.body()));
+            var marks = marksOf(each);
             size += marks.length();
             all.put(FoundObjects.key(each.path()), size < ROOM ? marks : "");
         }

@@ -90,6 +90,19 @@ class WaitTest {
                 new Wait(new Answering(answers)).carryOut(op, Watch.NONE).err());
     }
 
+    @Test
+    void thePodsOfANamespaceAreReadInPages() throws Exception {
+        var answers = Map.of(
+                Pods.PATH + "?limit=500",
+                "{\"metadata\":{\"continue\":\"more\"},\"items\":[" + pod("a") + "]}",
+                Pods.PATH + "?limit=500&continue=more",
+                ApiDocs.list(pod("b")));
+        var op = new Op.AwaitCondition("all are Ready", Pods.PATH, List.of(), 1, "Ready", Duration.ZERO, Duration.ZERO);
+        assertEquals(
+                "a: not Ready (False); CrashLoopBackOff on w1\nb: not Ready (False); CrashLoopBackOff on w1",
+                new Wait(new Answering(answers)).carryOut(op, Watch.NONE).err());
+    }
+
     private static String pod(String name) {
         return ApiDocs.pod(name, "w1", "kube-dns", false);
     }
@@ -105,7 +118,7 @@ class WaitTest {
     private record Answering(Map<String, String> answers) implements Reach {
         @Override
         public ApiAnswer ask(Request request) {
-            var body = answers.get(request.path());
+            var body = answers.getOrDefault(request.target(), answers.get(request.path()));
             return body == null ? new ApiAnswer(403, "{\"message\":\"forbidden\"}") : new ApiAnswer(200, body);
         }
 
