@@ -2,7 +2,9 @@
 command: [bash, -c, {constant: RehearsalHost.SCRIPT}, rehearse]
 arguments: [inside, /opt/apiserver, /opt/etcd, /opt, /registry, snapshot.db.gz=30]
 short: {api: kubectl --kubeconfig kubeconfig --request-timeout 90s}
-files: {/opt/etcd: {link: /bin/true}, /opt/apiserver: {link: /bin/true}}
+files:
+  /opt/etcd: {text: "#!/bin/bash\nread -r <>/dev/idle\n", mode: '0755'}
+  /opt/apiserver: {text: "#!/bin/bash\nread -r <>/dev/idle\n", mode: '0755'}
 start: |
   echo 'MemAvailable: 2000000 kB' >/tmp/memory && real mount --bind /tmp/memory /proc/meminfo
 answers:

@@ -112,9 +112,18 @@ class RehearsalTest {
         fleet.hosts().get(1).write("/proc/meminfo", "MemAvailable: 512000 kB\n");
         assertEquals("ip-10-0-0-3", rehearse(bytes).host().orElseThrow());
         fleet.crash(fleet.hosts().get(2));
-        says(
-                "ip-10-0-0-2: it has 500 MiB of memory available, and 1024",
-                assertThrows(KhaException.class, () -> rehearse(bytes)));
+        var refusal = assertThrows(KhaException.class, () -> rehearse(bytes));
+        says("  ip-10-0-0-1: it is out for repair", refusal);
+        says("  ip-10-0-0-2: it has 500 MiB of memory available, and 1024", refusal);
+        says("  ip-10-0-0-3: it does not answer", refusal);
+    }
+
+    @Test
+    void anEmptyBackupIsNotBlamedOnThePassphrase() {
+        backedUp();
+        var empty = Backup.from(new ByteArrayInputStream(new byte[0])).encrypted(Secret.of("right"));
+        says("is empty]", kha.rehearse(cluster, empty).failures());
+        says("is empty): take another", assertThrows(KhaException.class, () -> kha.restore(cluster, empty)));
     }
 
     @Test

@@ -87,6 +87,11 @@ record BackupFile(BackupContents contents, long bytes) {
                 : String.valueOf(e.getMessage());
     }
 
+    static String remedy(IOException e) {
+        return (e instanceof InvalidCipherTextIOException ? "check the passphrase, or " : "")
+                + "take another backup's file";
+    }
+
     /** Reads a backup's own file or stream. */
     static BackupFile read(Backup backup, OutputStream snapshot, Wording wording) throws IOException {
         return backup.input().isPresent()

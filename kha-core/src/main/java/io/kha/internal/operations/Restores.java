@@ -101,8 +101,7 @@ public final class Restores implements AutoCloseable {
             throw new KhaException(
                     BackupFile.name(backup) + " cannot be restored ("
                             + BackupFile.cause(e)
-                            + "): " + (backup.key().isPresent() ? "check the passphrase, or " : "")
-                            + "take another backup's file",
+                            + "): " + BackupFile.remedy(e),
                     e);
         }
     }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.backup;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.model.ReadName;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RunningSettings;
@@ -100,6 +101,12 @@ public record RehearsalHost(Host master, Cluster cluster, Inventory inventory) {
 
     /** Why this master cannot rehearse a snapshot of so many bytes, with and without compression. */
     public Optional<String> obstacle(Fleet fleet, long packed, long bytes) {
+        if (!fleet.answers(master)) {
+            return Optional.of(
+                    cluster.outForRepair().contains(master)
+                            ? "it is out for repair"
+                            : "it does not answer: start it, or check the connection to it");
+        }
         try {
             var look = fleet.seen(master).get(look());
             if (!Ownership.isOurs(master, fleet)) {
@@ -126,7 +133,8 @@ public record RehearsalHost(Host master, Cluster cluster, Inventory inventory) {
                     : Optional.of("/run has " + free(fleet, 2) + " MiB free, and " + (sent + SPARE_MIB)
                             + " MiB are needed: enlarge it with `mount -o remount,size=SIZE /run`");
         } catch (UnknownRead e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of("cannot read " + ReadName.of(e.read()) + ": "
+                    + (e.words().isEmpty() ? ReadName.reason(e.why()) : e.words()));
         }
     }
 

@@ -3,9 +3,31 @@
 #   run APISERVER ETCD PREFIX FILES FLAG..   the input has the FILES, each named as NAME=BYTES
 # APISERVER and ETCD say where the host has these programs.
 work=/run/rehearsal
+started=() # the names of the scratch servers, by process
 
 available() { awk '$1 == "MemAvailable:" { print $2 }' /proc/meminfo; }
-bad() { echo "$*" >&2; exit 3; }
+
+# not_killed NAME STATUS: of a program that has ended too early. Bad data gives 1 or 2, also by a crash; SIGTERM can give 0.
+not_killed() {
+  (($2 > 0 && $2 <= 128)) || fail "the scratch $1 was ended by a signal (status $2): check whether the host ran out of memory, and try again"
+}
+
+servers_not_killed() {
+  local pid status
+  for pid in "${!started[@]}"; do
+    ! kill -0 "$pid" 2>/dev/null || continue
+    status=0
+    wait "$pid" || status=$?
+    not_killed "${started[pid]}" $status
+  done
+}
+
+bad() {
+  sleep 2 # a server closes its port before it has ended
+  servers_not_killed
+  echo "$*" >&2
+  exit 3
+}
 
 # running_in PLACE PROGRAM: prints its folder in /proc. Its runtime is asked, because any pod could pose as it in the list of processes.
 running_in() {
@@ -46,6 +68,7 @@ scratch_api() { kubectl --kubeconfig kubeconfig --request-timeout 90s "$@"; }
 # serves NAME PROCESS COMMAND..: waits until the command succeeds.
 serves() {
   local end=$((SECONDS + 300))
+  started[$2]=$1
   until "${@:3}" >/dev/null 2>&1; do
     if ! kill -0 "$2" 2>/dev/null || [ $SECONDS -ge $end ]; then bad "$1 does not start on the backup's data: $(cause "$1.log")"; fi
     sleep 1
@@ -62,7 +85,7 @@ start_etcd() {
   [[ ${help:-} = *--initial-cluster* ]] || fail "the host has no program that restores a snapshot: put etcdutl into its /usr/local/bin"
   # Only `status` walks all pages.
   { "$program" snapshot status snapshot.db && "$program" snapshot restore snapshot.db --data-dir=restored; } >restore.log 2>&1 ||
-    bad "etcd cannot restore the database, so it is damaged: $(cause restore.log)"
+    { not_killed "${program##*/}" $?; bad "etcd cannot restore the database, so it is damaged: $(cause restore.log)"; }
   rm snapshot.db
   (remove_alarms $work) >/dev/null
   "$store" --data-dir=restored --quota-backend-bytes=$((2 ** 36)) --listen-peer-urls=http://127.0.0.1:2380 \
@@ -94,7 +117,7 @@ start_apiserver() {
 list_kinds() {
   scratch_api get customresourcedefinitions >custom 2>error -o \
     'jsonpath={range .items[*]}{.spec.names.plural} {.spec.group} {.spec.versions[?(@.storage==true)].name} {.spec.versions[?(@.served==true)].name}{"\n"}{end}' ||
-    bad "customresourcedefinitions cannot be read: $(cause error)"
+    { not_killed kubectl $?; bad "customresourcedefinitions cannot be read: $(cause error)"; }
   scratch_api api-resources --verbs=list -o name >served 2>error || true # extension servers do not answer
   grep -qx secrets served || fail "the scratch apiserver does not list its kinds: $(cause error)"
   awk 'NF > 3 { v = $4; for (i = 5; i <= NF; i++) if ($i == $3) v = $3; print $1 "." $2, $1 "." v "." $2; custom[$1 "." $2] }
@@ -107,9 +130,10 @@ read_objects() {
   while read -r kind name; do
     if count=$(scratch_api get "$name" --all-namespaces --no-headers --chunk-size=100 2>error </dev/null | wc -l); then
       echo "count $count $kind" >>counts
-    elif grep -q 'conversion webhook' error; then
+    elif not_killed kubectl $? && grep -q 'conversion webhook' error; then
       echo "$kind" >>skipped
     else
+      servers_not_killed # without etcd, each further kind would take a minute
       echo "$kind cannot be read: $(tail -n 1 error | cut -c 1-500)" >>unread
     fi
   done <kinds
