@@ -8,6 +8,7 @@ import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.Draft;
 import io.kha.internal.step.AllAddons;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
  *     stands for each plain value that looks secret
  * @param contents digests of what the definition takes from files that are not secret: {@code addons.NAME} for a chart or manifests,
  *     {@code addons.NAME.values}, {@code system.files.PATH}, {@code kubeadm.files.PROGRAM.NAME}, {@code network.manifest}, {@code
- *     cloudProvider.controller}, and other settings by their names. They are for comparing, and are shown nowhere
+ *     cloudProvider.controller}, {@code maintenance.job.PATH} for a gate, and other settings by their names.
+ *     They are for comparing, and are shown nowhere
  * @param needs what the text names or lacks, in words, by its setting
  */
 public record NormalForm(String yaml, Map<String, String> contents, Map<String, String> needs) {
@@ -42,12 +44,13 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         var named = draft.withHosts(host -> cluster.dnsName(host)
                 .map(name -> new Host(host.name(), name, host.port()))
                 .orElse(host));
-        var writer = new Writer((Sources) SOURCES.get(cluster), contents(cluster, inventory), new TreeMap<>());
+        var sources = (Sources) SOURCES.get(cluster);
+        var writer = new Writer(sources, contents(cluster, inventory, sources), new TreeMap<>());
         var yaml = DocumentWriter.yaml(writer.mapping(Settings.CLUSTER.write(named, "", writer), ""));
         return new NormalForm(yaml, writer.contents, writer.needs);
     }
 
-    private static Map<String, String> contents(Cluster cluster, Inventory inventory) {
+    private static Map<String, String> contents(Cluster cluster, Inventory inventory, Sources sources) {
         var all = new TreeMap<String, String>();
         for (var chart : Charts.of(cluster)) {
             Optional.ofNullable(inventory.programs().get(Charts.ARCHIVE + chart.name()))
@@ -64,6 +67,13 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         cluster.cloudProvider()
                 .flatMap(cloud -> cloud.controller())
                 .ifPresent(text -> all.put("cloudProvider.controller", digest(Content.of(text))));
+        for (var gate : Lists.concat(
+                cluster.maintenance().beforeDrain(), cluster.maintenance().afterReturn())) {
+            if (!gate.source().isEmpty()) {
+                var path = sources.paths().getOrDefault(gate.source(), gate.source());
+                all.put("maintenance.job." + path, digest(Content.of(gate.text())));
+            }
+        }
         addFiles("system.files.", cluster.system().files(), all);
         Map.of(
                         "apiserver", Kubeadm.Component.APISERVER,

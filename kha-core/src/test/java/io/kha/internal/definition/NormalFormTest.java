@@ -42,6 +42,27 @@ class NormalFormTest {
         assertNotEquals(form.contents(), inCheckout("later", "3").contents());
     }
 
+    private NormalForm withJob(String name, String image) throws IOException {
+        var checkout = Files.createDirectory(folder.resolve(name));
+        Files.writeString(
+                checkout.resolve("check.yaml"),
+                "{apiVersion: batch/v1, kind: Job, metadata: {name: check}, spec: {template: {spec: "
+                        + "{restartPolicy: Never, containers: [{name: a, image: " + image + "}]}}}}");
+        var file = Files.writeString(
+                checkout.resolve("cluster.yaml"),
+                BASE + "maintenance: {afterReturn: [{pause: 1m}, {job: check.yaml}]}");
+        return NormalForm.of(Definition.read(file), Inventory.EMPTY);
+    }
+
+    @Test
+    void aChangedFileOfAGateIsAnEdit() throws IOException {
+        var form = withJob("one", "a");
+        assertEquals(form, withJob("other", "a"));
+        assertEquals(
+                "[maintenance job check.yaml: the content has changed]",
+                Edits.between(form, withJob("later", "b")).toString());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
