@@ -20,8 +20,7 @@ import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Destructive;
-import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.EvictingStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
@@ -38,7 +37,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Drains a node for good and switches its kubelet off, which would otherwise register the node again. */
-public record NodeStopped(StepId stepId) implements StepWithId, MaintenanceStep, Destructive, Disruptive {
+public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Disruptive {
     @Override
     public String title() {
         return "the node is drained, and its kubelet is off";
@@ -98,16 +97,6 @@ public record NodeStopped(StepId stepId) implements StepWithId, MaintenanceStep,
     /** The gate between the drains of hosts that are taken out. */
     public static Step gate(StepId id, Function<Cluster, List<Host>> hosts) {
         return DrainsPaced.ofRemoval(id, hosts, NodeStopped::evicts);
-    }
-
-    @Override
-    public boolean gatesFirstHost() {
-        return true;
-    }
-
-    @Override
-    public boolean drains() {
-        return true;
     }
 
     @Override

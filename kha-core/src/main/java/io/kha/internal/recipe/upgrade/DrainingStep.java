@@ -23,7 +23,7 @@ import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.Destructive;
+import io.kha.internal.step.EvictingStep;
 import io.kha.internal.step.GateCall;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -44,7 +44,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Work on a host while its node is drained: masters and etcd members one at a time, then a first worker, then workers in batches. */
-public abstract class DrainingStep extends NamedStep implements BatchedStep, Destructive, Disruptive {
+public abstract class DrainingStep extends NamedStep implements BatchedStep, EvictingStep, Disruptive {
     private final Unfinished unfinished;
     private final DrainGates gates;
 
@@ -82,11 +82,6 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Des
                         .anyMatch(step -> step.due(fleet.seen(host), fleet).isPresent()))
                 .toList();
         return steps.isEmpty() ? due : Lists.concat(Repairs.toDrain(fleet), due);
-    }
-
-    @Override
-    public final boolean gatesFirstHost() {
-        return true;
     }
 
     @Override
@@ -160,11 +155,6 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Des
                         ? List.of()
                         : gates.open(seen, fleet.cluster()),
                 List.of());
-    }
-
-    @Override
-    public final boolean drains() {
-        return true;
     }
 
     @Override

@@ -14,9 +14,8 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.recipe.workloads.Workloads;
-import io.kha.internal.step.Destructive;
+import io.kha.internal.step.EvictingStep;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -29,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Cordons and drains the nodes that are out for repair. A master does that, because their own hosts may be in any state. */
-public final class RepairDrained extends FixedReadsStep implements MaintenanceStep, Destructive {
+public final class RepairDrained extends FixedReadsStep implements EvictingStep {
     public RepairDrained() {
         super(StepId.REPAIR_DRAINED, "the nodes that are out for repair are drained", Roles.reads());
     }
@@ -85,16 +84,6 @@ public final class RepairDrained extends FixedReadsStep implements MaintenanceSt
         patch.putObject("spec").put("unschedulable", true);
         return HostScript.of("mark-repair", host.name(), stage, patch.toString())
                 .attached(Duration.ofMinutes(3), ApiLists.DISTURBED);
-    }
-
-    @Override
-    public boolean gatesFirstHost() {
-        return true;
-    }
-
-    @Override
-    public boolean drains() {
-        return true;
     }
 
     @Override
