@@ -257,10 +257,18 @@ class RepairTest {
     }
 
     @Test
+    void theEndOfARepairUncordons_andRevertsNothing() {
+        apply(out(SMALL, "w1"));
+        var summary = apply(SMALL).summary();
+        says(summary, "Effects:  uncordons w1");
+        assertFalse(summary.contains("Reverts"), summary);
+    }
+
+    @Test
     void theUsersCordonStays() {
         cordon("w1", true);
         apply(out(SMALL, "w1"));
-        says(apply(SMALL).diff(), "a cordon that is not kha's stays");
+        says(apply(SMALL).diff(), "a cordon that is not kha's stays", "Effects:  no drain");
         assertTrue(isCordoned("w1"));
     }
 

@@ -131,6 +131,7 @@ class UpgradeStagesTest {
         says(status, "held at its version");
         says(status.toJson(), "\"holdsVersion\" : true");
         assertFalse(kha.verify(at("1.34.3")).healthy());
+        says(kha.plan(at("1.34.3")).summary(), "upgrades w2 from 1.32.3 to 1.34.3");
         assertEquals(List.of("1.34.3 [w2]"), reach(at("1.34.3")));
     }
 

@@ -206,6 +206,7 @@ final class Effects {
                     onHosts ? where(first) : List.of(),
                     text(first, Lists.few(objects)) + (onHosts ? pace(first) : "") + remark(first)));
         }
+        all.addAll(new NodeEffects(plan, hosts).highlights());
         if (endsPods()) {
             all.add(effect("end pods", List.of(), "ends the pods that are listed below"));
         }
@@ -288,7 +289,7 @@ final class Effects {
         };
     }
 
-    private static Highlight effect(String subject, List<String> hosts, String text) {
+    static Highlight effect(String subject, List<String> hosts, String text) {
         return Highlight.of(Highlight.EFFECT, subject, "", "", hosts, text);
     }
 }

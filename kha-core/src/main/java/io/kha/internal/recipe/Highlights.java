@@ -111,6 +111,7 @@ public final class Highlights {
                 .filter(edit -> !edit.subject().startsWith("leaving"))
                 .map(Highlight::subject)
                 .filter(key -> !key.endsWith(".holdWorkers") && !key.endsWith(".holdVersion")) // a hold is meant to end
+                .filter(key -> !key.startsWith("outForRepair")) // and so is a repair
                 .filter(key -> fleet.cluster().leaving().stream()
                         .noneMatch(host -> key.endsWith("." + host.name()) || key.endsWith("." + host.address())))
                 .collect(Collectors.toSet());

@@ -57,7 +57,7 @@ public final class VersionSkew {
     }
 
     /** The newest version of the masters' control planes. */
-    static Optional<Version> running(Fleet fleet) {
+    public static Optional<Version> running(Fleet fleet) {
         var cluster = fleet.cluster();
         return Apiservers.existing(fleet).stream()
                 .map(master -> Pending.runningVersion(fleet.seen(master), cluster)

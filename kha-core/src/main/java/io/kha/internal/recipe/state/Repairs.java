@@ -71,4 +71,11 @@ public final class Repairs {
                         .has(NodeRoles.REPAIR))
                 .toList());
     }
+
+    /** Those of them whose cordon is kha's. */
+    public static List<Host> toUncordon(Fleet fleet) {
+        return ending(fleet).stream()
+                .filter(host -> node(host, fleet).at("/metadata/annotations").has(NodeRoles.REPAIR_CORDON))
+                .toList();
+    }
 }

@@ -29,12 +29,10 @@ public final class RepairEnded extends FixedReadsStep implements MaintenanceStep
     public Decision decide(Seen seen, Fleet fleet) {
         var hosts = Repairs.ending(fleet);
         var ops = new ArrayList<Op>();
-        for (var host : hosts) {
-            if (Repairs.node(host, fleet).at("/metadata/annotations").has(NodeRoles.REPAIR_CORDON)) {
-                var patch = without(NodeRoles.REPAIR_CORDON);
-                patch.putObject("spec").putNull("unschedulable");
-                ops.add(merge("uncordon " + host, host, patch));
-            }
+        for (var host : Repairs.toUncordon(fleet)) {
+            var patch = without(NodeRoles.REPAIR_CORDON);
+            patch.putObject("spec").putNull("unschedulable");
+            ops.add(merge("uncordon " + host, host, patch));
         }
         // The mark goes last, so that the next apply repeats a gate that has failed.
         hosts.forEach(host -> ops.addAll(DrainGates.afterRepair(host, fleet.cluster())));
