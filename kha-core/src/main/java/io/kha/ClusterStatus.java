@@ -137,7 +137,7 @@ public final class ClusterStatus {
         return unknown;
     }
 
-    /** Returns this status as JSON. docs/status.md lists the keys. Unknown values are null. */
+    /** Returns this status as JSON. docs/guides/operate/status.md lists the keys. Unknown values are null. */
     public String toJson() {
         return StatusDocument.write(this);
     }

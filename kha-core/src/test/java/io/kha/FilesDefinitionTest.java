@@ -184,7 +184,7 @@ class FilesDefinitionTest {
 
     @Test
     void noFileThatKhaWritesIsTakenForHosts() throws IOException {
-        var paths = Files.readAllLines(Path.of("../docs/files.md")).stream()
+        var paths = Files.readAllLines(Path.of("../docs/reference/files.md")).stream()
                 .filter(line -> line.startsWith("| `"))
                 .flatMap(line -> Pattern.compile("`(/[^`]+)`")
                         .matcher(line.split("\\|", -1)[1])

@@ -75,7 +75,7 @@ class AlertsTest {
                             .contains(
                                     "kha_findings{check=\"own/\\\"a\\\\b\\\"\",cluster=\"prod\",severity=\"warning\"} 2\n"),
                     drifted::toString);
-            var page = Files.readString(Path.of("../docs/metrics.md"));
+            var page = Files.readString(Path.of("../docs/guides/operate/metrics.md"));
             drifted.samples().forEach(it -> assertTrue(page.contains("`" + it.name() + "`"), it::name));
 
             fleet.crash(fleet.host("worker"));

@@ -10,7 +10,7 @@ import io.kha.Programs;
 import io.kha.ssh.Ssh;
 import java.nio.file.Path;
 
-/** Programs of docs/existing-hosts.md: logins from OpenSSH's configuration, and hosts from an inventory. */
+/** Programs of docs/guides/build/logins.md: logins from OpenSSH's configuration, and hosts from an inventory. */
 final class FromExistingFiles {
     private FromExistingFiles() {}
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The program at the top of docs/cluster.md, as it stands there but for the version, on bare hosts: with flannel. */
+/** The program at the top of docs/reference/definition.md, as it stands there but for the version, on bare hosts: with flannel. */
 @Tag("proof")
 @Tag("bare")
 class FirstProgramTest extends OnTheLab {

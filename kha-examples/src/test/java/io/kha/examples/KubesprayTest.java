@@ -106,7 +106,7 @@ class KubesprayTest extends OnTheLab {
     @Test
     @Order(2)
     void theManualsCommandsHandTheKubeletsOver() throws IOException {
-        var manual = Files.readString(Path.of("../docs/adopting.md"));
+        var manual = Files.readString(Path.of("../docs/guides/build/adopting.md"));
         int begin = manual.indexOf("```sh\n") + 6;
         everywhere("set -e\n" + manual.substring(begin, manual.indexOf("```", begin)));
         become(adopted.with(c -> c.programs(programs())

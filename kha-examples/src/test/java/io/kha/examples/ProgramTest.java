@@ -22,7 +22,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What docs/testing.md shows. */
+/** What docs/guides/java/testing.md shows. */
 class ProgramTest {
     // tag::fleet[]
     private final Cluster cluster = Cluster.of("test", c -> c.kubernetes("1.36.2")

@@ -140,7 +140,7 @@ class ReadmeTest {
             var drill = Drilled.withHosts(
                     kha, cluster, host -> fleet.crash(fleet.host(host)), host -> fleet.boot(fleet.host(host)));
             kha.run(drill).orThrow();
-            var page = Files.readString(Path.of("..", "docs", "drill.md"));
+            var page = Files.readString(Path.of("../docs/guides/operate/drill.md"));
             assertTrue(page.contains(kha.drill(cluster).toString().indent(4)), kha.drill(cluster)::toString);
         }
     }
@@ -166,7 +166,7 @@ class ReadmeTest {
             var shown = status.lines()
                     .map(line -> line.isEmpty() ? "" : "    " + line)
                     .toList();
-            assertTrue(Files.readString(Path.of("..", "docs", "status.md")).contains(String.join("\n", shown)), status);
+            assertTrue(Files.readString(Path.of("../docs/guides/operate/status.md")).contains(String.join("\n", shown)), status);
             FirstProgram.metrics(kha, cluster, folder.resolve("kha.prom"));
             assertTrue(Files.readString(folder.resolve("kha.prom")).contains("kha_plan_changes{cluster=\"prod\"} 0\n"));
             kha.apply(kha.plan(grown)).orThrow();
@@ -178,7 +178,7 @@ class ReadmeTest {
     void definition_isPlanned_andItsMistakesAreShown(@TempDir Path folder) throws IOException {
         var example = Path.of("cluster.yaml");
         var text = Files.readString(example);
-        var page = Files.readString(Path.of("..", "docs", "cluster.md"));
+        var page = Files.readString(Path.of("../docs/reference/definition.md"));
         assertEquals(List.of(text), blocks(page, "yaml"));
         PlanFromFile.plan(example);
 
@@ -221,7 +221,7 @@ class ReadmeTest {
 
     @Test
     void images_areThoseOfFlannel() throws IOException {
-        var page = Files.readString(Path.of("..", "docs", "cluster.md"));
+        var page = Files.readString(Path.of("../docs/reference/definition.md"));
         for (var image : List.of(Flannel.image(TWO), Flannel.pluginImage(TWO))) {
             assertTrue(page.contains("`" + image + "`"), image);
         }
@@ -239,7 +239,7 @@ class ReadmeTest {
                         .network(io.kha.Cni.flannel("10.244.0.0/16"))));
         var shown = e.getMessage().lines().map(line -> "    " + line).toList();
         assertTrue(
-                Files.readString(Path.of("..", "docs", "cluster.md")).contains(String.join("\n", shown)),
+                Files.readString(Path.of("../docs/reference/definition.md")).contains(String.join("\n", shown)),
                 e.getMessage());
     }
 

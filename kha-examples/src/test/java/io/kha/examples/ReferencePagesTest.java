@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/steps.md lists every step, and docs/files.md every file that kha writes on hosts. Neither lists anything else. */
+/** docs/reference/steps.md lists every step, and docs/reference/files.md every file that kha writes on hosts. Neither lists anything else. */
 class ReferencePagesTest {
     private static final Path ROOT = Path.of("..");
     private static final String STATE = "/var/lib/kha/";
@@ -45,7 +45,7 @@ class ReferencePagesTest {
                                 .map(Placement::step),
                         Stream.of(KubernetesApi.smoke("nginx:1.29")))
                 .forEach(step -> steps.put(step.id(), step.title()));
-        compare("docs/steps.md", steps, (id, title) -> "| `" + id + "` | " + title + " | IN WHICH OPERATION |");
+        compare("docs/reference/steps.md", steps, (id, title) -> "| `" + id + "` | " + title + " | IN WHICH OPERATION |");
     }
 
     @Test
@@ -53,7 +53,7 @@ class ReferencePagesTest {
         var files = new TreeMap<>(sample.files);
         namedInSources().forEach(files::putIfAbsent);
         compare(
-                "docs/files.md",
+                "docs/reference/files.md",
                 files,
                 (path, origin) ->
                         "| `" + path + "` | ON WHICH HOSTS | WHAT " + origin + " USES IT FOR | removed OR stays |");

@@ -85,7 +85,7 @@ class RehearsedBackupTest extends OnTheLab {
 
     /** The job of the manual, in this test's folder. */
     private static String nightlyJob() throws IOException {
-        return Files.readString(Path.of("../docs/rehearsal.md"))
+        return Files.readString(Path.of("../docs/guides/recover/rehearsal.md"))
                 .split("```(sh)?", -1)[1]
                 .replaceAll("/srv/prod|/var/lib/prometheus/node-exporter", ".")
                 .replace("java -jar /opt/kha.jar \"$@\"", "\"${launcher[@]}\" \"$@\" \"${login[@]}\"");

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Every test that docs/reliability.md and docs/security.md name is there. */
+/** Every test that docs/explanation/reliability.md and docs/explanation/security.md name is there. */
 class ReliabilityTest {
     private static final Path ROOT = Path.of("..");
     private static final Pattern NAMED = Pattern.compile("`(\\w+Test)(?:\\.(\\w+))?`|`(steps/[\\w/.-]+)`");
@@ -27,7 +27,7 @@ class ReliabilityTest {
         var missing = new ArrayList<String>();
         var named = 0;
         var sources = sources();
-        for (var document : List.of("docs/reliability.md", "docs/security.md")) {
+        for (var document : List.of("docs/explanation/reliability.md", "docs/explanation/security.md")) {
             var matcher = NAMED.matcher(Files.readString(ROOT.resolve(document)));
             while (matcher.find()) {
                 named++;

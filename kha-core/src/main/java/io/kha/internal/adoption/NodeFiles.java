@@ -31,7 +31,7 @@ public record NodeFiles(Seen seen) {
 
     /** What makes a kubelet of another installer one that kha can keep. */
     public static final String HAND_OVER =
-            "move kubeadm, kubelet and kubectl to /usr/bin on these hosts, and start the kubelet with kubeadm's drop-in 10-kubeadm.conf, as kha's docs/adopting.md shows";
+            "move kubeadm, kubelet and kubectl to /usr/bin on these hosts, and start the kubelet with kubeadm's drop-in 10-kubeadm.conf, as kha's docs/guides/build/adopting.md shows";
 
     private static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
     private static final Pattern COMMAND = Pattern.compile("(?m)^ExecStart=[-@+!]*(.*)");

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The calls that docs/orchestrating.md shows. */
+/** The calls that docs/guides/java/orchestrating.md shows. */
 final class Usage {
     private Usage() {}
 
