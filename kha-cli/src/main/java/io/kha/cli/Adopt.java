@@ -8,6 +8,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "adopt",
         description = "Writes the definition of a cluster that kha or kubeadm made. Changes nothing.",
         footer = {"%nExample:", "  kha adopt 10.0.0.11 --file prod.yaml"})
-final class Adopt extends Subcommand {
+final class Adopt extends HostsCommand {
     @Parameters(paramLabel = "MASTER", description = "The address of any master.")
     private String master = "";
 
@@ -35,7 +36,7 @@ final class Adopt extends Subcommand {
             throw new FileAlreadyExistsException(file.toString());
         }
         var secrets = new TreeSet<Path>();
-        try (var kha = reader(login)) {
+        try (var kha = reader(login, List.of(Host.of(master)))) {
             var last = kha.history(Host.of(master).port(port)).stream().findFirst();
             if (last.isPresent()) {
                 Files.writeString(file, last.get().definition(), StandardOpenOption.CREATE_NEW);

@@ -3,6 +3,7 @@ package io.kha.cli;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Kha;
+import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A command on the cluster that a file defines. */
-abstract class ClusterCommand extends Subcommand {
+abstract class ClusterCommand extends HostsCommand {
     @Mixin
     private Login login = new Login();
 
@@ -70,11 +71,13 @@ abstract class ClusterCommand extends Subcommand {
 
     @Override
     public final Integer call() throws IOException {
+        if (simulated && simulatedIn != null) {
+            throw new KhaException("--simulated forgets its hosts, and --simulated-in keeps them: give one of the two");
+        }
         checkOptions();
         var cluster = definition();
-        var hosts = simulated
-                ? SimulatedFleet.of(cluster)
-                : terminal().hosts().apply(login, terminal().environment());
+        var hosts =
+                simulated ? SimulatedFleet.of(cluster) : hosts(login, folder -> SimulatedFleet.keptIn(folder, cluster));
         try (var kha = Kha.over(hosts, options -> options.author(author())
                 .listener(this::heard)
                 .listener(this::showDownload)

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "history",
         description = "Lists the last applies, or prints the definition of one.",
         footer = {"%nExamples:", "  kha history", "  kha history 10.0.0.11 --revision 7 > earlier.yaml"})
-final class History extends Subcommand {
+final class History extends HostsCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "MASTER",
@@ -80,10 +80,14 @@ final class History extends Subcommand {
         if (backup != null) {
             return Kha.history(key.from(backup, terminal()), Wording.COMMAND);
         }
-        try (var kha = reader(login)) {
-            return master == null
-                    ? kha.history(definition())
-                    : kha.history(Host.of(master).port(port));
+        if (master != null) {
+            try (var kha = reader(login, List.of(Host.of(master)))) {
+                return kha.history(Host.of(master).port(port));
+            }
+        }
+        var cluster = definition();
+        try (var kha = reader(login, cluster.hosts())) {
+            return kha.history(cluster);
         }
     }
 

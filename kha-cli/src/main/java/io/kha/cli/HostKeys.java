@@ -13,6 +13,10 @@ final class HostKeys extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (terminal().simulatedIn().isPresent()) {
+            terminal().err().println("The hosts are simulated (KHA_SIMULATED), and have no keys.");
+            return Main.DONE;
+        }
         var unknown = login.ssh(terminal().environment()).unknownHostKeys(definition());
         unknown.forEach((address, key) -> terminal().out().println(address + " " + key));
         terminal().err().println(unknown.isEmpty() ? "The keys of all hosts are known." : """

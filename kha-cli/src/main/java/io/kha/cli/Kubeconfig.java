@@ -48,7 +48,8 @@ final class Kubeconfig extends ClusterCommand {
 
     @Override
     int run(Kha kha, Cluster cluster) {
-        if (simulated && Files.exists(target)) {
+        boolean real = !simulated && keptIn().isEmpty();
+        if (!real && Files.exists(target)) {
             throw new KhaException(
                     target + " exists, and a simulated cluster must not replace a real one there: name a new file");
         }
@@ -60,7 +61,10 @@ final class Kubeconfig extends ClusterCommand {
         var context = access.writeTo(target, warnings::add);
         warnings.forEach(warning -> people().println(terminal().shown(warning).stripTrailing()));
         verbatim(
-                "Wrote " + target + ". Try:\n  kubectl --kubeconfig " + target + " --context " + context + " get nodes",
+                "Wrote " + target
+                        + (real
+                                ? ". Try:\n  kubectl --kubeconfig " + target + " --context " + context + " get nodes"
+                                : ". kubectl cannot reach simulated hosts; kha status shows the nodes."),
                 () -> document(Map.of("file", target.toString(), "context", context, "problems", warnings)));
         return Main.DONE;
     }

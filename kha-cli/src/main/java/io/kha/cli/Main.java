@@ -97,7 +97,7 @@ public final class Main {
     }
 
     /** A shell leaves the ~ of {@code --file=~/prod.yaml} as it is. */
-    private static Path path(String typed) {
+    static Path path(String typed) {
         return typed.startsWith("~/") ? Path.of(System.getProperty("user.home"), typed.substring(2)) : Path.of(typed);
     }
 

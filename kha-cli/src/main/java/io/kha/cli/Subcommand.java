@@ -2,7 +2,6 @@ package io.kha.cli;
 
 import io.kha.Cluster;
 import io.kha.Definition;
-import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Wording;
 import java.nio.file.Files;
@@ -34,13 +33,6 @@ abstract class Subcommand implements Callable<Integer> {
                             + " If it is lost, kha adopt MASTER gets it back, and kha history MASTER lists the last applies.");
         }
         return Definition.read(file, Wording.COMMAND);
-    }
-
-    /** For a command that only reads, and whose only events are warnings. */
-    final Kha reader(Login login) {
-        var it = terminal();
-        var hosts = it.hosts().apply(login, it.environment());
-        return Kha.over(hosts, options -> options.listener(told -> it.err().println(it.shown(told.event()))));
     }
 
     final Terminal terminal() {

@@ -6,6 +6,7 @@ import io.kha.Vip;
 import io.kha.internal.simulation.base.MadeUpAddresses;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.faults.Faults;
+import io.kha.internal.simulation.folder.KeptFleet;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.Files;
 import io.kha.internal.simulation.host.FleetParts;
@@ -22,6 +23,7 @@ import io.kha.transport.ApiAnswer;
 import io.kha.transport.Connection;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,6 +37,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hosts in memory that do what a transport asks for, with the cluster that results. Nothing here starts a thread, sleeps or reads a real
@@ -43,6 +46,7 @@ import java.util.stream.Stream;
 public final class SimulatedFleet implements Transport {
     private final Map<String, SimulatedHost> addresses = new HashMap<>(); // also by DNS name
     private final FleetParts parts; // FleetParts.of reads it by its name
+    private volatile @Nullable KeptFleet kept;
 
     private SimulatedFleet(List<Host> hosts, Iterator<String> free, String networkInterface) {
         this.parts = new FleetParts(this, networkInterface, Killed::new);
@@ -68,17 +72,51 @@ public final class SimulatedFleet implements Transport {
 
     /** Bare hosts for a cluster, with their second addresses. Their network interface is the one that its VIP is to be on, else {@code eth0}. */
     public static SimulatedFleet of(Cluster cluster) {
+        return of(cluster, cluster.hosts(), MadeUpAddresses.of(cluster));
+    }
+
+    private static SimulatedFleet of(Cluster cluster, List<Host> hosts, Iterator<String> free) {
         var fleet = new SimulatedFleet(
-                cluster.hosts(),
-                MadeUpAddresses.of(cluster),
+                hosts,
+                free,
                 cluster.endpoint()
                         .vip()
                         .map(Vip::interfaceName)
                         .filter(name -> !name.isEmpty())
                         .orElse("eth0"));
-        cluster.dualStack().ifPresent(dual -> cluster.hosts()
+        cluster.dualStack().ifPresent(dual -> cluster.hosts().stream()
+                .filter(host -> fleet.parts.named.containsKey(host.name()))
                 .forEach(host -> dual.addressOf(host).ifPresent(fleet.host(host.name())::addAddress)));
         return fleet;
+    }
+
+    /**
+     * The hosts of a cluster as earlier programs have left them in a folder, which is made if need be. New hosts are bare. Clusters with
+     * different addresses can share the folder. It is written at the end of each apply and by {@link #close}, which closing a {@code Kha}
+     * calls. Faults, the log, and the programs and packages that you have added are not kept. The format is not promised.
+     *
+     * @throws io.kha.KhaException if the folder is in use, damaged, or of a build of kha that simulates hosts differently
+     */
+    public static SimulatedFleet keptIn(Path folder, Cluster cluster) {
+        return keptBy(KeptFleet.open(
+                folder, cluster.hosts(), MadeUpAddresses.of(cluster), (all, free) -> of(cluster, all, free)));
+    }
+
+    /** The same without a definition. One host brings all that were kept with it. */
+    public static SimulatedFleet keptIn(Path folder, List<Host> hosts) {
+        return keptBy(KeptFleet.open(
+                folder, hosts, MadeUpAddresses.of(hosts), (all, free) -> new SimulatedFleet(all, free, "eth0")));
+    }
+
+    private static SimulatedFleet keptBy(KeptFleet kept) {
+        kept.fleet.kept = kept;
+        return kept.fleet;
+    }
+
+    /** Writes a fleet that is kept in a folder, which takes no connection afterwards, and frees the folder. Other fleets stay usable. */
+    @Override
+    public void close() {
+        Optional.ofNullable(kept).ifPresent(it -> changing(it::close));
     }
 
     /** The names that {@link SimulatedHost#portrait} takes. Later versions may know more. */
@@ -110,6 +148,7 @@ public final class SimulatedFleet implements Transport {
             throw new InterruptedException();
         }
         synchronized (parts.lock) {
+            Optional.ofNullable(kept).ifPresent(KeptFleet::requireOpen);
             var found = Optional.ofNullable(addresses.get(host.address()));
             var failure = parts.faults.at(host.name(), Point.Kind.CONNECT);
             parts.dieIfKilled();

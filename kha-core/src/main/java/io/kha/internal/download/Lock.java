@@ -7,11 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Keeps other threads and processes from an entry of the cache. The system releases it when its process dies. */
-final class Lock implements AutoCloseable {
+public final class Lock implements AutoCloseable {
     /** A process loses its lock on a file when it closes any channel to that file, so only one thread may have one. */
     private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -41,13 +42,7 @@ final class Lock implements AutoCloseable {
             pause(waited, guarded, watcher);
             waited = true;
         }
-        Lock lock;
-        try {
-            lock = new Lock(path, FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
-        } catch (IOException | RuntimeException e) {
-            OPEN.remove(path);
-            throw e;
-        }
+        var lock = open(path);
         try {
             while (!lock.isTaken()) {
                 pause(waited, guarded, watcher);
@@ -65,6 +60,35 @@ final class Lock implements AutoCloseable {
             watcher.waiting(guarded);
         }
         Stop.pause(AGAIN, watcher);
+    }
+
+    /** Takes the lock unless somebody has it. */
+    public static Optional<Lock> ifFree(Path folder, String name) throws IOException {
+        var path = (Files.isDirectory(folder) ? folder : Files.createDirectories(folder))
+                .toRealPath()
+                .resolve(name);
+        if (!OPEN.add(path)) {
+            return Optional.empty();
+        }
+        var lock = open(path);
+        var taken = false;
+        try {
+            taken = lock.isTaken();
+            return taken ? Optional.of(lock) : Optional.empty();
+        } finally {
+            if (!taken) {
+                lock.close();
+            }
+        }
+    }
+
+    private static Lock open(Path path) throws IOException {
+        try {
+            return new Lock(path, FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        } catch (IOException | RuntimeException e) {
+            OPEN.remove(path);
+            throw e;
+        }
     }
 
     private boolean isTaken() throws IOException {

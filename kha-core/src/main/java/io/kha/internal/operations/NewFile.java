@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /** Makes a file that only its owner can read, that replaces no other, and that gets its name when it is whole. */
-final class NewFile {
+public final class NewFile {
     /** Fills the file under a temporary name. */
-    interface Work<T, E extends Exception> {
+    public interface Work<T, E extends Exception> {
         T into(Path part) throws IOException, E;
     }
 
@@ -32,7 +32,7 @@ final class NewFile {
     }
 
     /** Fills a file beside an absolute path, and moves it there. With {@code ATOMIC_MOVE} it replaces an earlier one. */
-    static <T, E extends Exception> T whole(Path file, String what, Work<T, E> work, CopyOption... how)
+    public static <T, E extends Exception> T whole(Path file, String what, Work<T, E> work, CopyOption... how)
             throws IOException, E {
         var folder = Objects.requireNonNullElse(file.getParent(), file);
         var part = Files.createTempFile(folder, ".kha-" + what + "-", ".part"); // for its owner alone

@@ -53,7 +53,7 @@ class ChaptersTest {
             "util remedy nodes step handover pki userfiles model releases render checks definition ansible logs shell download inventory adoption document progress engine");
     private static final List<String> ABOVE_THE_RECIPE = words("bundle operations drill");
     private static final List<String> SIMULATION =
-            words("base faults host objects etcd kubernetes kubeadm scripts transport");
+            words("base faults host objects etcd kubernetes kubeadm scripts transport folder");
     private static final List<String> K8S = words("json client objects application cluster");
 
     private static final List<String> PACKAGES = Stream.of(

@@ -26,10 +26,10 @@ public final class EtcdClusters {
     /** A process that is a member, where it runs. */
     public record Running(SimulatedHost host, EtcdSettings settings, EtcdCluster cluster, EtcdMember member) {}
 
-    private final SimulatedFleet fleet;
-    private final Changes.Memo<List<Running>> running;
+    private final transient SimulatedFleet fleet;
+    private final transient Changes.Memo<List<Running>> running;
     private final Map<Long, EtcdCluster> clusters = new LinkedHashMap<>();
-    private final IdentityHashMap<Launch, EtcdSettings> settings = new IdentityHashMap<>();
+    private final transient IdentityHashMap<Launch, EtcdSettings> settings = new IdentityHashMap<>();
 
     private long looks;
 

@@ -20,9 +20,9 @@ import java.util.TreeSet;
 public final class Containers {
     private record Box(ContainerSpec spec, boolean up) {}
 
-    private final SimulatedHost host;
-    private final Units units;
-    private final Changes changes;
+    private final transient SimulatedHost host;
+    private final transient Units units;
+    private final transient Changes changes;
     private final Map<Engine, Set<String>> images = new EnumMap<>(Engine.class);
     private final Set<String> unflushed = new TreeSet<>();
     private final Set<String> broken = new TreeSet<>();

@@ -33,7 +33,7 @@ public final class Files {
         private final String mode;
         private final String owner;
         private final byte[] bytes;
-        private @Nullable String text;
+        private transient @Nullable String text;
         private @Nullable String digest;
 
         Node(Kind kind, String mode, String owner, byte[] bytes) {
@@ -78,8 +78,8 @@ public final class Files {
 
     private final TreeMap<String, Node> nodes = new TreeMap<>();
     private final Set<String> users = new TreeSet<>(Set.of("root", "daemon", "nobody", "www-data", "adm", "nogroup"));
-    private final Changes changes;
-    private final Map<String, Node> written;
+    private final transient Changes changes;
+    private final transient Map<String, Node> written;
     private final Map<String, Optional<Node>> before = new TreeMap<>();
     private boolean buffered;
     private boolean full;

@@ -49,6 +49,9 @@ public final class FleetParts {
     /** State between hosts that later packages define, such as etcd's clusters: one object of each class. */
     public final List<Object> services = new ArrayList<>();
 
+    /** Runs when a writer has given back the lease of a host. */
+    public Runnable unlocked = () -> {};
+
     private final Supplier<Killed> death;
     private Observer observer = Observer.NONE;
     private Flaws flaws = Flaws.NONE;

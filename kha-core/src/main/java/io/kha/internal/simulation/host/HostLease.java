@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /** The lease of a host: who may write. The epoch persists; the holder is dropped with its connection. Guarded by the fleet's lock. */
 public final class HostLease {
     private long epoch;
-    private String holder = "";
+    private transient String holder = "";
     private String writer = "";
     private Instant since = Instant.EPOCH;
-    private @Nullable Connection owner;
-    private @Nullable Connection served;
+    private transient @Nullable Connection owner;
+    private transient @Nullable Connection served;
 
     public long epoch() {
         return epoch;

@@ -25,7 +25,7 @@ public final class HostParts {
     public final Files files;
     public final Kernel kernel;
     public final Runs runs = new Runs();
-    public final StaticPods pods = new StaticPods();
+    public final transient StaticPods pods = new StaticPods();
     /** Addresses of its interface beside the host's own. */
     public final List<String> addresses = new ArrayList<>();
 
@@ -33,18 +33,18 @@ public final class HostParts {
     public final Map<String, String> routes = new TreeMap<>();
 
     public final HostLease lease = new HostLease();
-    public final Copies copies = new Copies();
+    public final transient Copies copies = new Copies();
     /** The rest of batches whose connections broke. */
-    public final Late late = new Late();
+    public final transient Late late = new Late();
     /** Detached commands that are under way. */
-    public final Late detached = new Late();
+    public final transient Late detached = new Late();
     /** Whether the kubelet is up. */
-    public final Changes.Memo<Daemon.State> kubelet;
+    public final transient Changes.Memo<Daemon.State> kubelet;
 
     /** See {@link Processes}. */
-    final Changes.Memo<Set<String>> programs;
+    final transient Changes.Memo<Set<String>> programs;
 
-    public final Validity validity;
+    public final transient Validity validity;
     public final Units units;
     public final Packages packages;
     public final Containers containers;

@@ -57,7 +57,7 @@ public final class Kernel {
     final Map<String, String> packaged = new TreeMap<>();
 
     private final String hostname;
-    private final Files files;
+    private final transient Files files;
     private final TreeMap<String, String> settings = new TreeMap<>(DEFAULTS);
     private final TreeSet<String> modules = new TreeSet<>();
 

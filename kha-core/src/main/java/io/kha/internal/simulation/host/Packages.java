@@ -10,8 +10,8 @@ import java.util.TreeMap;
 
 /** The packages of one host. Guarded by the fleet's lock. */
 public final class Packages {
-    private final Files files;
-    private final Repository repository;
+    private final transient Files files;
+    private final transient Repository repository;
     private final TreeMap<String, PackageState> installed = new TreeMap<>();
 
     Packages(Files files, Repository repository) {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 public final class Runs {
     private static final int TAIL = 4096;
     private final TreeMap<String, RunState> runs = new TreeMap<>();
-    private final Set<String> attended = new HashSet<>();
+    private final transient Set<String> attended = new HashSet<>();
 
     public RunState state(String id) {
         return runs.getOrDefault(id, RunState.ABSENT);

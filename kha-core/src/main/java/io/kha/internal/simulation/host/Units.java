@@ -31,12 +31,12 @@ public final class Units {
 
     private record Started(Launch launch, Daemon daemon, String digest, boolean announces) {}
 
-    private final SimulatedHost host;
-    private final Files files;
-    private final Changes changes;
-    private final Map<String, Optional<String>> definitions = new HashMap<>();
-    private final Map<String, String> enablements = new HashMap<>();
-    private long known = -1;
+    private final transient SimulatedHost host;
+    private final transient Files files;
+    private final transient Changes changes;
+    private final transient Map<String, Optional<String>> definitions = new HashMap<>();
+    private final transient Map<String, String> enablements = new HashMap<>();
+    private transient long known = -1;
     private final Map<String, String> loaded = new HashMap<>();
     private final TreeMap<String, Started> running = new TreeMap<>();
     private final TreeSet<String> failed = new TreeSet<>();

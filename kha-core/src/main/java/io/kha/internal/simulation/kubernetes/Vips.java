@@ -20,7 +20,7 @@ public final class Vips {
     private static final Pattern ADDRESS = Pattern.compile("virtual_ipaddress\\s*\\{\\s*([0-9a-fA-F.:]+)(/\\d+)?");
     private static final Pattern SCRIPT = Pattern.compile("\\bscript\\s+\"([^\" ]+)");
     private static final Pattern PORT = Pattern.compile("/dev/tcp/127\\.0\\.0\\.1/(\\d+)");
-    private final SimulatedFleet fleet;
+    private final transient SimulatedFleet fleet;
     private final Map<String, String> holders = new TreeMap<>();
 
     public Vips(SimulatedFleet fleet) {

@@ -16,7 +16,7 @@ public final class ApiObjects {
 
     private final TreeMap<String, ObjectNode> objects = new TreeMap<>();
     private final List<ObjectNode> deleted = new ArrayList<>();
-    private final BooleanSupplier full;
+    private final transient BooleanSupplier full;
     private long version = 100;
 
     public ApiObjects(BooleanSupplier full) {

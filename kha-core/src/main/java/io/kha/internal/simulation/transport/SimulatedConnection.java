@@ -311,6 +311,7 @@ public final class SimulatedConnection extends BatchingConnection {
             shared.changing(() -> {
                 if (HostParts.of(host).lease.epoch() == epoch) {
                     HostParts.of(host).lease.back(SimulatedConnection.this);
+                    shared.unlocked.run();
                 }
             });
         }

@@ -1,0 +1,47 @@
+package io.kha.cli;
+
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Transport;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** A command that works on hosts: real ones, or simulated ones that a folder keeps. */
+abstract class HostsCommand extends Subcommand {
+    @Option(
+            names = "--simulated-in",
+            paramLabel = "FOLDER",
+            description = "Use simulated hosts that this folder keeps between commands. Default: $KHA_SIMULATED.")
+    @Nullable
+    Path simulatedIn;
+
+    /** The folder of simulated hosts; empty for real ones. */
+    final Optional<Path> keptIn() {
+        return Optional.ofNullable(simulatedIn).or(terminal()::simulatedIn);
+    }
+
+    final Transport hosts(Login login, Function<Path, SimulatedFleet> simulated) {
+        var folder = keptIn();
+        if (folder.isEmpty()) {
+            return terminal().hosts().apply(login, terminal().environment());
+        }
+        terminal()
+                .err()
+                .println(terminal()
+                        .shown("The hosts are simulated, and kept in " + folder.get()
+                                + (simulatedIn == null ? " (KHA_SIMULATED)" : "") + ". No real host is contacted."));
+        return simulated.apply(folder.get());
+    }
+
+    /** For a command that only reads, and whose only events are warnings. */
+    final Kha reader(Login login, List<Host> asked) {
+        var it = terminal();
+        var hosts = hosts(login, folder -> SimulatedFleet.keptIn(folder, asked));
+        return Kha.over(hosts, options -> options.listener(told -> it.err().println(it.shown(told.event()))));
+    }
+}

@@ -1,0 +1,196 @@
+package io.kha.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.kha.Definition;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.testing.SimulatedFleet;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands on simulated hosts that only a folder carries from one to the next. */
+class KeptHostsTest {
+    private static final String FILE = "simulated-hosts.json.gz";
+    private static final String ONE_MASTER = """
+            name: prod
+            kubernetes: 1.36.4
+            masters: [{name: m1, address: 10.0.0.11}]
+            network: {bridge: 10.244.0.0/16}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private Path define(String text) throws IOException {
+        return Files.writeString(folder.resolve("cluster.yaml"), text);
+    }
+
+    private SimulatedFleet fleet() {
+        return SimulatedFleet.keptIn(folder, List.of(Host.of("10.0.0.11")));
+    }
+
+    private String kha(int exit, String line, String... says) {
+        var bytes = new ByteArrayOutputStream();
+        var out = new PrintStream(bytes, true, UTF_8);
+        var terminal = new Terminal(
+                new BufferedReader(Reader.nullReader()),
+                InputStream.nullInputStream(),
+                out,
+                out,
+                Window.NONE,
+                Map.of("KHA_SIMULATED", folder.toString(), "XDG_CACHE_HOME", folder.toString()),
+                (login, environment) -> fail("real hosts"));
+        int code = Main.run(
+                terminal,
+                Stream.of((line.contains(" -f ") ? line : line + " -f ./cluster.yaml").split(" "))
+                        .map(word ->
+                                word.startsWith("./") ? folder.resolve(word).toString() : word)
+                        .toArray(String[]::new));
+        var said = bytes.toString(UTF_8);
+        assertEquals(exit, code, said);
+        assertFalse(said.contains("\tat "), said);
+        Stream.of(says).forEach(words -> assertTrue(said.contains(words), said));
+        return said;
+    }
+
+    @Test
+    void twoClustersStandSideBySide_evenWithTheSameNamesOfHosts() throws IOException {
+        define(ONE_MASTER);
+        kha(2, "plan", "The hosts are simulated");
+        assertFalse(Files.exists(folder.resolve(FILE)));
+        kha(0, "apply --yes");
+        kha(2, "plan --simulated", "are gone now");
+        kha(2, "plan --simulated-in ./other", "builds a new cluster");
+        kha(1, "plan --simulated-in ./other --simulated", "one of the two");
+        kha(1, "plan --simulated-in ./cluster.yaml", "need a folder");
+        define(ONE_MASTER.replace("prod", "staging"));
+        kha(1, "plan", "\"prod\"");
+        define(ONE_MASTER.replace("prod", "staging").replace("10.0.0.", "10.0.1."));
+        kha(0, "apply --yes");
+        kha(0, "reset --cluster --confirm staging");
+        kha(0, "adopt 10.0.0.11 -f ./found.yaml", "The hosts are simulated");
+        kha(0, "plan -f ./found.yaml", "prod: no changes");
+        kha(0, "host-keys -f ./none.yaml", "simulated");
+        kha(1, "kubeconfig ./found.yaml", "must not replace");
+    }
+
+    @Tag("slow")
+    @Test
+    void aClustersLife() throws IOException {
+        kha(0, "init");
+        var text = Files.readString(folder.resolve("cluster.yaml"));
+        kha(2, "plan --out ./plan.json");
+        kha(0, "apply ./plan.json --yes");
+        kha(0, "backup ./backup");
+        var maps = "/api/v1/namespaces/default/configmaps";
+        try (var fleet = fleet()) {
+            assertEquals(
+                    201,
+                    fleet.ask("POST", maps, "", "{apiVersion: v1, kind: ConfigMap, metadata: {name: later}}")
+                            .status());
+        }
+        kha(0, "rehearse ./backup");
+        for (var restore : List.of("./backup", "--undo")) {
+            kha(0, "restore " + restore + " --confirm prod");
+            try (var fleet = fleet()) {
+                assertEquals(
+                        restore.equals("--undo") ? 200 : 404,
+                        fleet.ask("GET", maps + "/later", "", "").status());
+            }
+        }
+        define(text.replace("10.0.0.22]", "10.0.0.22, w3.example.org]"));
+        kha(0, "apply --yes");
+        kha(0, "status", "6 of 6 nodes Ready");
+        kha(0, "drill --yes");
+        kha(0, "history --revision 1", "10.0.0.22");
+        kha(0, "reset 10.0.0.21 --confirm prod");
+        kha(0, "apply --yes");
+        try (var fleet = fleet()) {
+            fleet.crash(fleet.host("ip-10-0-0-22"));
+        }
+        kha(2, "verify", "ip-10-0-0-22");
+        kha(0, "reset --cluster --absent 10.0.0.22 --confirm prod");
+        define(ONE_MASTER);
+        kha(0, "apply --yes", "builds a new cluster");
+        kha(0, "verify");
+    }
+
+    @Test
+    void anApplyIsOnTheDiskWhenItReturns_andASecondCallIsRefused() throws IOException {
+        var cluster = Definition.read(define(ONE_MASTER));
+        var fleet = SimulatedFleet.keptIn(folder, cluster);
+        try (var kha = Kha.over(fleet)) {
+            kha.apply(kha.plan(cluster)).orThrow();
+            kha(1, "apply --yes", "another call is using");
+            Files.copy(
+                    folder.resolve(FILE),
+                    Files.createDirectory(folder.resolve("copy")).resolve(FILE));
+        }
+        assertThrows(
+                IllegalStateException.class, () -> fleet.connect(cluster.hosts().get(0)));
+        kha(0, "plan --simulated-in ./copy", "no changes");
+    }
+
+    @Test
+    void aDamagedFileAndThatOfAnotherBuildAreRefused_andStay() throws IOException {
+        try (var fleet = fleet()) {
+            fleet.hosts().get(0).write("/etc/motd", "hello");
+        }
+        var file = folder.resolve(FILE);
+        var whole = Files.readAllBytes(file);
+        String text;
+        try (var in = new GZIPInputStream(Files.newInputStream(file))) {
+            text = new String(in.readAllBytes(), UTF_8);
+        }
+        var random = new Random(1);
+        for (int i = 0; i < 40; i++) {
+            var bytes = whole.clone();
+            int at = 10 + random.nextInt(bytes.length - 10); // no checksum covers gzip's header
+            bytes[at] = (byte) ~bytes[at];
+            Files.write(file, i % 2 == 0 ? bytes : Arrays.copyOf(whole, at));
+            isRefused("is damaged");
+        }
+        for (var other : List.of(
+                "{}", text.replace("\"boots\"", "\"starts\""), text.replace("\"boots\"", "\"more\":1,\"boots\""))) {
+            try (var out = new GZIPOutputStream(Files.newOutputStream(file))) {
+                out.write(other.getBytes(UTF_8));
+            }
+            isRefused("another build");
+        }
+        Files.write(file, whole);
+        try (var fleet = fleet()) {
+            assertEquals("hello", fleet.hosts().get(0).text("/etc/motd"));
+        }
+    }
+
+    private void isRefused(String why) throws IOException {
+        var before = Files.readAllBytes(folder.resolve(FILE));
+        var said = assertThrows(KhaException.class, this::fleet).getMessage();
+        assertTrue(said.contains(why) && said.contains("no promised format"), said);
+        assertArrayEquals(before, Files.readAllBytes(folder.resolve(FILE)));
+    }
+}

@@ -1,0 +1,102 @@
+package io.kha.internal.simulation.folder;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.KhaException;
+import io.kha.internal.download.Lock;
+import io.kha.internal.operations.NewFile;
+import io.kha.internal.simulation.base.Json;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
+
+/** The one document in a folder of simulated hosts. One program has it at a time, and replaces it whole. gzip's checksum shows damage. */
+record FleetFile(Path file, Lock lock) implements AutoCloseable {
+    private static final int LIMIT = 64 << 20;
+
+    static FleetFile open(Path folder) {
+        var file = folder.toAbsolutePath().resolve("simulated-hosts.json.gz");
+        if (Files.exists(folder) && !Files.isDirectory(folder)) {
+            throw new KhaException(folder + " is a file, and simulated hosts need a folder: give another name");
+        }
+        try {
+            return new FleetFile(
+                    file,
+                    Lock.ifFree(folder, "simulated-hosts.lock")
+                            .orElseThrow(() -> new KhaException("another call is using the simulated hosts in " + folder
+                                    + ". Nothing was changed: try again when it has ended")));
+        } catch (IOException e) {
+            throw unusable(file, e);
+        }
+    }
+
+    ObjectNode read() {
+        if (Files.notExists(file)) {
+            return Json.read("{\"fleets\":[]}");
+        }
+        try (var raw = Files.newInputStream(file);
+                var in = new GZIPInputStream(raw)) {
+            var bytes = in.readNBytes(LIMIT);
+            if (in.read() >= 0) {
+                throw new ZipException("larger than kha writes it");
+            }
+            return Json.read(new String(bytes, StandardCharsets.UTF_8));
+        } catch (ZipException | EOFException | IllegalArgumentException e) {
+            throw unreadable("is damaged", e);
+        } catch (IOException e) {
+            throw unusable(file, e);
+        }
+    }
+
+    void write(ObjectNode document) {
+        var bytes = document.toString().getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > LIMIT) {
+            throw new KhaException("the simulated hosts take more than " + (LIMIT >> 20) + " MiB, so " + file
+                    + " stays as it was: simulate fewer hosts in one folder");
+        }
+        try {
+            NewFile.whole(
+                    file,
+                    "hosts",
+                    part -> {
+                        try (var raw = Files.newOutputStream(part, StandardOpenOption.SYNC);
+                                var out = new GZIPOutputStream(raw, 1 << 20)) {
+                            out.write(bytes);
+                        }
+                        return part;
+                    },
+                    StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw unusable(file, e);
+        }
+    }
+
+    KhaException unreadable(String why, Exception cause) {
+        return new KhaException(
+                file + " " + why
+                        + ". Simulated hosts are kept in no promised format: delete this file to begin with bare hosts, or name another folder",
+                cause);
+    }
+
+    private static KhaException unusable(Path file, IOException e) {
+        return new KhaException(
+                "cannot keep simulated hosts in " + file + " (" + e.getMessage()
+                        + "): name a folder that has room, and that this user may read and write",
+                e);
+    }
+
+    @Override
+    public void close() {
+        try {
+            lock.close();
+        } catch (IOException e) {
+            throw unusable(file, e);
+        }
+    }
+}
