@@ -84,7 +84,7 @@ public final class ClusterStatus {
     }
 
     /**
-     * Returns a host of the definition.
+     * Returns a host of the definition, by its name or its address.
      *
      * @throws NoSuchElementException if the definition has no host of this name; the message lists the names
      */
@@ -92,6 +92,7 @@ public final class ClusterStatus {
         return hosts.stream()
                 .filter(h -> h.name().equals(name))
                 .findFirst()
+                .or(() -> hosts.stream().filter(h -> h.address().equals(name)).findFirst())
                 .orElseThrow(() -> new NoSuchElementException("the definition has no host " + Shown.quoted(name)
                         + "; its hosts are "
                         + hosts.stream().map(HostStatus::name).toList()));

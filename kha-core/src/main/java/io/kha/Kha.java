@@ -64,7 +64,7 @@ public final class Kha implements AutoCloseable {
     private Kha(Transport transport, Builder options) {
         Libraries.exportToClassPath();
         Libraries.check();
-        var api = options.chosenApi();
+        var api = Resources.chosenApi(options.api, options.recipe);
         this.incomplete = api == null && options.recipe == null;
         this.recipe = options.recipe != null ? options.recipe : Recipe.standard(api);
         if (api != null) {
@@ -76,7 +76,7 @@ public final class Kha implements AutoCloseable {
         this.resources = new Resources(transport, options, api);
         this.engine = resources.engine();
         this.inventories = resources.inventories();
-        this.listener = options.listener;
+        this.listener = resources.listener;
     }
 
     /** Creates a {@code Kha} with the standard recipe. Closing it closes the transport. */
@@ -114,16 +114,10 @@ public final class Kha implements AutoCloseable {
         int parallelism = 16;
         String author = Environment.user();
         Consumer<RunEvent> listener = event -> {};
+        final List<Consumer<? super String>> logs = new ArrayList<>();
         private final List<Check> checks = new ArrayList<>();
 
         private Builder() {}
-
-        private @Nullable ClusterApi chosenApi() {
-            if (api != null) {
-                return api;
-            }
-            return recipe != null && recipe.api().isPresent() ? recipe.api().get() : Libraries.clusterApi();
-        }
 
         /** Sets the steps that build clusters. The default is {@link Recipe#standard}. */
         public Builder recipe(Recipe recipe) {
@@ -167,6 +161,15 @@ public final class Kha implements AutoCloseable {
          */
         public Builder listener(Consumer<? super RunEvent> listener) {
             this.listener = this.listener.andThen(listener);
+            return this;
+        }
+
+        /**
+         * Adds a log for people: a line with the time for each connection, step, operation, and command that reads a host. Secrets are
+         * masked, and the wording may change. Any thread calls the consumer, one at a time; it must not throw.
+         */
+        public Builder log(Consumer<? super String> lines) {
+            logs.add(Objects.requireNonNull(lines, "lines"));
             return this;
         }
 

@@ -28,8 +28,13 @@ public final class Progress {
      * {@link #to}. To call another listener too, combine them with {@link Consumer#andThen} of this one.
      */
     public static Consumer<Event> console() {
+        return console(Integer.MAX_VALUE);
+    }
+
+    /** The same for a terminal of a known width: the line of a step that does not fit ends after a whole word, with three dots. */
+    public static Consumer<Event> console(int columns) {
         return Screen.isAvailable()
-                ? new Screen(System.out, () -> Duration.ofNanos(System.nanoTime()))
+                ? new Screen(System.out, () -> Duration.ofNanos(System.nanoTime())).within(columns)
                 : to(System.out);
     }
 

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.DaemonThreads;
 import io.kha.internal.engine.Engine;
@@ -17,6 +18,7 @@ import io.kha.internal.operations.RehearsalRun;
 import io.kha.internal.operations.Restores;
 import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.rotation.RotationRecipe;
+import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Inventory;
@@ -41,7 +43,7 @@ final class Resources implements AutoCloseable {
     private final String author;
     private final Engine engine;
     private final Restores restores;
-    private final Consumer<RunEvent> listener;
+    final Consumer<RunEvent> listener;
     private final Inventories inventories;
     private final @Nullable Function<String, List<String>> resolver;
     private final @Nullable ExecutorService own;
@@ -49,7 +51,8 @@ final class Resources implements AutoCloseable {
     Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api) {
         this.transport = transport;
         this.author = options.author;
-        this.listener = options.listener;
+        var log = new CallLog(options.logs);
+        this.listener = options.listener.andThen(log::event);
         this.resolver = options.resolver;
         var executor = options.executor;
         if (executor == null) {
@@ -61,10 +64,18 @@ final class Resources implements AutoCloseable {
         var source = options.source != null ? options.source : new SystemSource(transport);
         var id = Long.toHexString(source.random().nextLong());
         var holder = "kha " + ProcessHandle.current().pid() + "-" + id;
-        this.engine = new Engine(new Connections(transport, executor, options.parallelism, holder), source, api, id);
+        this.engine =
+                new Engine(new Connections(transport, executor, options.parallelism, holder, log), source, api, id);
         this.restores = new Restores(engine);
         var reader = options.fileCache == null ? new InventoryReader() : options.fileCache.reader();
-        this.inventories = new Inventories(reader, engine, transport, options.listener, options.downloadCache);
+        this.inventories = new Inventories(reader, engine, transport, listener, options.downloadCache);
+    }
+
+    static @Nullable ClusterApi chosenApi(@Nullable ClusterApi given, @Nullable Recipe recipe) {
+        if (given != null) {
+            return given;
+        }
+        return recipe != null && recipe.api().isPresent() ? recipe.api().get() : Libraries.clusterApi();
     }
 
     /** The cluster with the addresses that its hosts' DNS names have now. */

@@ -31,7 +31,7 @@ final class Adopt extends HostsCommand {
     private Login login = new Login();
 
     @Override
-    public Integer call() throws IOException {
+    int execute() throws IOException {
         if (Files.exists(file)) {
             throw new FileAlreadyExistsException(file.toString());
         }

@@ -6,6 +6,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.MaintenanceWindow;
 import io.kha.Plan;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -44,7 +45,8 @@ final class Apply extends ChangingCommand {
     }
 
     @Override
-    void checkOptions() {
+    void checkOptions() throws IOException {
+        super.checkOptions();
         cancellation(); // a wrong window is told before any host is asked
         if (saved != null && saved.toString().matches(".*\\.ya?ml")) {
             throw new KhaException(

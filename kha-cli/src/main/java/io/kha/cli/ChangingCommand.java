@@ -8,9 +8,14 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Progress;
+import io.kha.RunEvent;
+import io.kha.Timeline;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -21,6 +26,11 @@ abstract class ChangingCommand extends ClusterCommand {
 
     @Option(names = "--diff", description = "Show every change, and not only the steps.")
     private boolean diff;
+
+    @Option(names = "--html", paramLabel = "FILE", description = "Write a page that shows what each host did when.")
+    private @Nullable Path page;
+
+    private final Timeline timeline = Timeline.create();
 
     /** Whether a further stage follows the one that is applied. */
     private boolean goesOn;
@@ -36,6 +46,20 @@ abstract class ChangingCommand extends ClusterCommand {
 
     Cancellation cancellation() {
         return Cancellation.create();
+    }
+
+    @Override
+    void checkOptions() throws IOException {
+        if (page != null) {
+            requireReplaceable(page, "<!doctypehtml");
+        }
+    }
+
+    @Override
+    final void heard(RunEvent event) {
+        if (applying && page != null) {
+            timeline.accept(event);
+        }
     }
 
     @Override
@@ -90,7 +114,9 @@ abstract class ChangingCommand extends ClusterCommand {
         people().print(shown(plan, diff));
         approval.require(terminal(), plan.cluster().name(), plan.isDestructive());
         return Interruption.cancels(terminal().err(), cancellation(), cancellation -> {
-            var progress = json || !System.out.equals(people()) ? Progress.to(people()) : Progress.console();
+            var progress = json || log.verbose || !System.out.equals(people())
+                    ? Progress.to(people())
+                    : Progress.console(terminal().window().columns());
             applying = true;
             var outcome = kha.apply(plan, progress, cancellation);
             if (plan.saved() && outcome instanceof Outcome.Applied applied && applied.changes() == 0) {
@@ -111,6 +137,13 @@ abstract class ChangingCommand extends ClusterCommand {
             people().println(terminal().shown(text).stripTrailing() + "\n");
         } else {
             result(text, () -> document(fields(outcome)));
+        }
+        if (page != null) {
+            try {
+                Files.writeString(page, timeline.toHtml());
+            } catch (IOException e) { // the exit code speaks of the cluster
+                terminal().err().println("The page " + page + " could not be written: " + e.getMessage());
+            }
         }
     }
 

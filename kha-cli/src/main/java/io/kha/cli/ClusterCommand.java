@@ -70,7 +70,12 @@ abstract class ClusterCommand extends HostsCommand {
     }
 
     @Override
-    public final Integer call() throws IOException {
+    final boolean isSimulated() {
+        return simulated || super.isSimulated();
+    }
+
+    @Override
+    final int execute() throws IOException {
         if (simulated && simulatedIn != null) {
             throw new KhaException("--simulated forgets its hosts, and --simulated-in keeps them: give one of the two");
         }
@@ -78,7 +83,8 @@ abstract class ClusterCommand extends HostsCommand {
         var cluster = definition();
         var hosts =
                 simulated ? SimulatedFleet.of(cluster) : hosts(login, folder -> SimulatedFleet.keptIn(folder, cluster));
-        try (var kha = Kha.over(hosts, options -> options.author(author())
+        try (var kha = Kha.over(hosts, options -> log.addTo(options)
+                .author(author())
                 .listener(this::heard)
                 .listener(this::showDownload)
                 .downloadCache(cache.folder(terminal().environment())))) {

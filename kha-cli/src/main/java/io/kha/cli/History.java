@@ -50,7 +50,7 @@ final class History extends HostsCommand {
     private Login login = new Login();
 
     @Override
-    public Integer call() throws IOException {
+    int execute() throws IOException {
         var all = revisions();
         var out = terminal().out();
         if (number == null) {

@@ -4,11 +4,14 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Transport;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A command that works on hosts: real ones, or simulated ones that a folder keeps. */
@@ -20,8 +23,23 @@ abstract class HostsCommand extends Subcommand {
     @Nullable
     Path simulatedIn;
 
+    @Mixin
+    Log log = new Log();
+
+    abstract int execute() throws IOException;
+
+    boolean isSimulated() {
+        return keptIn().isPresent();
+    }
+
+    @Override
+    public final Integer call() throws Exception {
+        var name = getClass().getAnnotation(Command.class).name();
+        return log.during(name + (isSimulated() ? ", on simulated hosts" : ""), terminal(), this::execute);
+    }
+
     /** The folder of simulated hosts; empty for real ones. */
-    final Optional<Path> keptIn() {
+    private Optional<Path> keptIn() {
         return Optional.ofNullable(simulatedIn).or(terminal()::simulatedIn);
     }
 
@@ -42,6 +60,7 @@ abstract class HostsCommand extends Subcommand {
     final Kha reader(Login login, List<Host> asked) {
         var it = terminal();
         var hosts = hosts(login, folder -> SimulatedFleet.keptIn(folder, asked));
-        return Kha.over(hosts, options -> options.listener(told -> it.err().println(it.shown(told.event()))));
+        return Kha.over(
+                hosts, options -> log.addTo(options).listener(told -> it.err().println(it.shown(told.event()))));
     }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  kha kubeconfig ada.conf --for ada --group developers --hours 8"
         })
 final class Kubeconfig extends ClusterCommand {
-    @Parameters(paramLabel = "KUBECONFIG", description = "The file to write.")
+    @Parameters(paramLabel = "KUBECONFIG", description = "The file to write, or - for standard output.")
     private Path target = Path.of("");
 
     @ArgGroup(exclusive = false)
@@ -48,8 +48,8 @@ final class Kubeconfig extends ClusterCommand {
 
     @Override
     int run(Kha kha, Cluster cluster) {
-        boolean real = !simulated && keptIn().isEmpty();
-        if (!real && Files.exists(target)) {
+        boolean real = !isSimulated();
+        if (!real && !BackupKey.isStream(target) && Files.exists(target)) {
             throw new KhaException(
                     target + " exists, and a simulated cluster must not replace a real one there: name a new file");
         }
@@ -57,6 +57,11 @@ final class Kubeconfig extends ClusterCommand {
                 ? kha.access(cluster)
                 : kha.access(
                         cluster, person.name, Duration.ofHours(person.hours), person.groups.toArray(String[]::new));
+        if (BackupKey.isStream(target)) {
+            var text = access.kubeconfig().revealText();
+            verbatim(text, () -> document(Map.of("kubeconfig", text)));
+            return Main.DONE;
+        }
         var warnings = new ArrayList<Problem>();
         var context = access.writeTo(target, warnings::add);
         warnings.forEach(warning -> people().println(terminal().shown(warning).stripTrailing()));

@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
             "  kha apply --simulated      build it on hosts in memory",
             "  kha apply --user ubuntu    build it on your hosts",
             "  kha plan --help            the options of a command",
-            "%nExit codes: 0 all is as defined, 1 an error, 2 there are changes or findings."
+            "%nExit codes: 0 done, 1 an error, 2 a plan has changes or a check has findings."
         })
 public final class Main {
     static final int DONE = 0;
@@ -91,9 +91,9 @@ public final class Main {
                 .setErr(new PrintWriter(terminal.err(), true, Charset.defaultCharset()))
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, Main::path)
-                .setParameterExceptionHandler(Main::misused)
+                .setParameterExceptionHandler((e, typed) -> misused(e, typed, terminal))
                 .setExecutionExceptionHandler((e, command, parsed) -> failed(e, terminal))
-                .execute(args);
+                .execute(Guesses.asOptions(args));
     }
 
     /** A shell leaves the ~ of {@code --file=~/prod.yaml} as it is. */
@@ -102,10 +102,12 @@ public final class Main {
     }
 
     /** picocli's own code for this is 2, which here means changes. */
-    private static int misused(CommandLine.ParameterException e, String[] args) {
+    private static int misused(CommandLine.ParameterException e, String[] args, Terminal terminal) {
         var command = e.getCommandLine();
         if (args.length == 0) {
             command.usage(command.getErr());
+        } else if (Guesses.answer(args[0]).isPresent()) {
+            command.getErr().println(terminal.shown(Guesses.answer(args[0]).orElseThrow()));
         } else {
             command.getErr().println(e.getMessage());
             CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr());

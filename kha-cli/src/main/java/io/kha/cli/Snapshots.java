@@ -20,7 +20,8 @@ final class Snapshots extends ClusterCommand {
 
     static KeptSnapshot named(String snapshot, Kha kha, Cluster cluster) {
         return kha.snapshots(cluster).stream()
-                .filter(each -> name(each).equals(snapshot))
+                .filter(each -> name(each).equals(snapshot)
+                        || snapshot.equals(each.master().address() + ":" + each.name()))
                 .findFirst()
                 .orElseThrow(() -> new KhaException(
                         "no host that answers has the snapshot " + snapshot + ": kha snapshots lists them"));

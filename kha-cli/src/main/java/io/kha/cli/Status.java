@@ -7,7 +7,11 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description = "Shows nodes, leaders, etcd and certificates.",
-        footer = {"%nExample:", "  kha status --json"})
+        footer = {
+            "%nExample:",
+            "  kha status --json",
+            "%nExits with 0 whatever it finds. kha verify tells whether the cluster is healthy."
+        })
 final class Status extends ClusterCommand {
     @Override
     int run(Kha kha, Cluster cluster) {

@@ -88,7 +88,9 @@ class MainTest {
     private Ran kha(int exit, String line, String typed) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var words = Stream.of((line.matches("(|completion|.*--help|.* -f .*)") ? line : line + " -f ./cluster.yaml")
+        var words = Stream.of((line.matches("(|completion|version|help.*|.*--help|.* -f .*)")
+                                ? line
+                                : line + " -f ./cluster.yaml")
                         .split(" ", -1))
                 .filter(word -> !word.isEmpty())
                 .map(word -> word.startsWith("./") ? folder.resolve(word).toString() : word);
@@ -170,6 +172,55 @@ class MainTest {
                 "maintenance window",
                 kha(2, apply + hour + " --json").json().at("/problems/0/where").asText());
         kha(0, apply + hour.plusHours(2));
+    }
+
+    @Test
+    void theLogTellsStepsAndCommands_andNoSecret() throws IOException {
+        Files.writeString(folder.resolve("token"), "opensesame");
+        Files.writeString(
+                folder.resolve("secret.yaml"),
+                "{apiVersion: v1, kind: Secret, metadata: {name: shop}, stringData: {a: opensesame}}");
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER + """
+                workers: [10.0.0.12]
+                system: {files: {/etc/shop/token: {secret: {file: token}}}}
+                addons: {install: [{name: shop, manifests: secret.yaml}]}
+                """);
+        kha(1, "apply --yes --log ./cluster.yaml").says("does not overwrite");
+        kha(1, "apply --yes --html ./cluster.yaml").says("does not overwrite");
+        kha(1, "apply --yes --log -").says("--verbose");
+        assertEquals(List.of(), fleet.log());
+        assertTrue(kha(0, "status").out.replaceAll("\\s+", " ").contains("no master has a control plane yet"));
+        var logged = " --log ./kha.log";
+        fleet.failAt(point -> point.op() instanceof Op.Install, Fault.exit(100, "no way with opensesame"));
+        kha(1, "apply --yes --html ./apply.html" + logged);
+        assertTrue(Files.readString(folder.resolve("apply.html")).contains("no way with"));
+        kha(0, "apply --yes --html ./apply.html" + logged);
+        assertTrue(kha(0, "plan --json -v" + logged)
+                .says("ip-10-0-0-12: connect done in", "(exit 0)")
+                .json()
+                .has("format"));
+        assertTrue(kha(0, "kubeconfig -" + logged).out.contains("client-key-data"));
+        assertFalse(Files.exists(Path.of("-")));
+        kha(0, "backup ./backup -v" + logged).says(": exit 0");
+        var log = Files.readString(folder.resolve("kha.log"));
+        new Ran(log, "")
+                .says("# kha log: apply", "FAILED", "# exit code 1", "ip-10-0-0-12: kubeadm/join: ", "(status 200)");
+        log.lines().forEach(line -> {
+            assertTrue(line.matches("# .*|\\d{4}-\\S+Z .*"), line);
+            assertFalse(
+                    line.matches(".*(opensesame|b3BlbnNlc2Ft|PRIVATE KEY|LS0tLS1|\\b[a-z0-9]{6}\\.[a-z0-9]{16}\\b).*"),
+                    line);
+        });
+    }
+
+    @Test
+    void theWordsOfOtherToolsGetAnAnswer() {
+        assertEquals(kha(0, "--help"), kha(0, "help"));
+        assertEquals(kha(0, "plan --help"), kha(0, "help plan"));
+        kha(0, "version").says("kha ");
+        kha(1, "upgrade 1.37.2").says("`kubernetes:`", "kha apply");
+        kha(1, "help upgrade").says("`kubernetes:`");
+        kha(1, "destroy").says("kha reset --cluster");
     }
 
     @Test

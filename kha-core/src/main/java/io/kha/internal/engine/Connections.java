@@ -33,6 +33,7 @@ public final class Connections implements AutoCloseable {
     private final int parallelism;
     private final String holder;
     private final Tasks tasks;
+    private final CallLog log;
     private final Map<Host, Connection> connections = new ConcurrentHashMap<>();
     private final Map<Host, Lease> leases = new ConcurrentHashMap<>();
     private final AtomicInteger executions = new AtomicInteger();
@@ -46,6 +47,11 @@ public final class Connections implements AutoCloseable {
     private volatile ApiAccess.@Nullable Opened api;
 
     public Connections(Transport transport, Executor executor, int parallelism, String holder) {
+        this(transport, executor, parallelism, holder, new CallLog(List.of()));
+    }
+
+    public Connections(Transport transport, Executor executor, int parallelism, String holder, CallLog log) {
+        this.log = log;
         this.transport = transport;
         this.parallelism = parallelism;
         this.holder = holder;
@@ -146,7 +152,7 @@ public final class Connections implements AutoCloseable {
             throws TransportException, InterruptedException {
         counter.incrementAndGet();
         try {
-            return connection.execute(batch, watch);
+            return log.executed(host, batch, watch, () -> connection.execute(batch, watch));
         } catch (InterruptedException | RuntimeException e) {
             drop(host); // whatever it was, nobody knows what comes next on this connection
             throw e;
@@ -254,12 +260,13 @@ public final class Connections implements AutoCloseable {
     /** Opens a connection to a host that belongs to the caller. */
     public Connection separate(Host host) throws TransportException, InterruptedException {
         var its = cluster;
-        return its == null ? transport.connect(host) : transport.connect(host, its);
+        return log.timed(host, "connect", () -> its == null ? transport.connect(host) : transport.connect(host, its));
     }
 
     /** Sets the cluster whose hosts are connected to from now on. */
     void use(Cluster cluster) {
         this.cluster = cluster;
+        log.use(cluster);
     }
 
     /** Lets the hosts hand files on until {@link #release()}, which ends their servers. */

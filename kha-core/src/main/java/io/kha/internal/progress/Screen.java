@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shows a run on a terminal: finished steps as lines that scroll, and below them a block with what runs on each host. Between two writes
  * the cursor rests in the empty line above the block, so the lines of other threads stay. Long lines of the block are cut by the terminal,
- * so the width of the window is not needed.
+ * unless the width of the window is known.
  */
 public final class Screen implements Consumer<Event> {
     private static final int HOSTS = 10;
@@ -56,6 +56,7 @@ public final class Screen implements Consumer<Event> {
     private final Supplier<Duration> clock;
     private final Consumer<Event> next;
     private final Lines lines;
+    private final int columns;
     private final Map<String, Row> rows = new LinkedHashMap<>();
     private final Map<String, String> titles = new HashMap<>();
     private int width;
@@ -69,14 +70,25 @@ public final class Screen implements Consumer<Event> {
     private Thread atExit;
 
     public Screen(PrintStream out, Supplier<Duration> clock) {
-        this(out, clock, event -> {});
+        this(out, clock, event -> {}, Integer.MAX_VALUE);
     }
 
-    private Screen(PrintStream out, Supplier<Duration> clock, Consumer<Event> next) {
+    private Screen(PrintStream out, Supplier<Duration> clock, Consumer<Event> next, int columns) {
+        this.columns = columns;
         this.out = out;
         this.clock = clock;
         this.next = next;
         this.lines = new Lines(out);
+    }
+
+    public Screen within(int window) {
+        return new Screen(out, clock, next, window);
+    }
+
+    /** Leaves the last column free, which {@link #CLEAR_RIGHT} empties. */
+    private String fitted(String line) {
+        int space = line.length() < columns ? -1 : line.lastIndexOf(' ', columns - 1 - " ...".length());
+        return space < 0 ? line : line.substring(0, space) + " ...";
     }
 
     /** Whether standard output is a terminal that understands control sequences. */
@@ -106,7 +118,7 @@ public final class Screen implements Consumer<Event> {
 
     @Override
     public Consumer<Event> andThen(Consumer<? super Event> after) {
-        return new Screen(out, clock, next.andThen(after));
+        return new Screen(out, clock, next.andThen(after), columns);
     }
 
     /** Draws while a plan is applied. */
@@ -192,7 +204,7 @@ public final class Screen implements Consumer<Event> {
             done = p.done();
             planned = p.planned();
             var title = titles.getOrDefault(p.step(), "done");
-            draw(CUT + start(event) + Shown.visible(p.step()) + ": " + title + CLEAR_RIGHT + WRAP + "\n");
+            draw(CUT + fitted(start(event) + Shown.visible(p.step()) + ": " + title) + CLEAR_RIGHT + WRAP + "\n");
         } else if (event instanceof Event.Failed f) {
             row.operation = "";
             draw(start(event) + BOLD + "FAILED" + NORMAL + " " + Shown.lines(f.step() + ": " + Lines.brief(f)) + "\n");
@@ -248,7 +260,7 @@ public final class Screen implements Consumer<Event> {
         var shown = rows.size() <= HOSTS ? rows.values() : busy;
         var text = new ArrayList<String>();
         text.add(BOLD + Lines.clock(elapsed) + "  " + done + " of " + planned + " steps done" + NORMAL);
-        shown.stream().limit(HOSTS).forEach(row -> text.add("       " + name(row.host) + state(row, elapsed)));
+        shown.stream().limit(HOSTS).forEach(row -> text.add(fitted("       " + name(row.host) + state(row, elapsed))));
         if (shown.size() > HOSTS) {
             text.add("       and " + (shown.size() - HOSTS) + " more hosts");
         }

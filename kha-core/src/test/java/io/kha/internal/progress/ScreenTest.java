@@ -127,6 +127,15 @@ class ScreenTest {
     }
 
     @Test
+    void inAKnownWindow_linesEndAfterAWord() {
+        var narrow = screen.within(33);
+        narrow.begin(plan("m1"));
+        narrow.accept(new Event.Proven("m1", "a/step", 1, 1));
+        narrow.end();
+        assertEquals("00:00  m1  a/step: the step ...\n", terminal.shown());
+    }
+
+    @Test
     void ofManyHosts_theBusyOnesAreShown_theLongestFirst() {
         screen.begin(plan(IntStream.range(0, 200).mapToObj(i -> "n" + i).toArray(String[]::new)));
         IntStream.range(50, 97).forEach(i -> tell(i, new Event.Began("n" + (150 - i), "a/step", "run it")));
