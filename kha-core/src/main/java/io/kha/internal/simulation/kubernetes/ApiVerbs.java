@@ -54,7 +54,7 @@ public record ApiVerbs(ApiObjects objects, String version) {
         if (text.equals("/metrics")) {
             return new ApiAnswer(200, "");
         }
-        if (text.equals("/version")) {
+        if (text.equals("/version") || text.equals("/version/")) {
             var parts = version.substring(1).split("\\.");
             return answer(
                     200,

@@ -83,6 +83,14 @@ public final class ApiKinds {
         kinds.addObject().put("name", name).put("kind", kind).put("namespaced", namespaced);
     }
 
+    /** The kind of one of Kubernetes' usual resources. */
+    public static Optional<String> kind(String resource) {
+        return OWN.stream()
+                .flatMap(line -> Arrays.stream(line.replace("*", "").split(" ")).skip(1))
+                .filter(kind -> plural(kind).equals(resource))
+                .findFirst();
+    }
+
     public static boolean isOfNoNamespace(String kind) {
         return OWN.stream().anyMatch(line -> (line + " ").contains("*" + kind + " "));
     }

@@ -7,6 +7,7 @@ import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.kubernetes.ApiServer;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.ApiVerbs;
+import io.kha.internal.simulation.kubernetes.ClientAnswers;
 import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.kubernetes.NodeProxies;
@@ -167,7 +168,8 @@ public final class SimulatedApi extends BatchingConnection {
         if (path.matches(".*[?&](watch|follow)=(true|1).*")) {
             throw new IllegalStateException("the simulated API supports no watches: read the objects again instead");
         }
-        var answer = method.equals("GET") ? get(server(), path) : verbs().change(method, path, contentType, body);
+        var client = new ClientAnswers(fleet);
+        var answer = method.equals("GET") ? client.read(path, get(server(), path)) : client.change(verbs(), method, path, contentType, body);
         shared.changed();
         return answer;
     }
