@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -38,9 +39,19 @@ public final class Addons {
         return NONE.install(Arrays.asList(Objects.requireNonNull(addons, "addons")));
     }
 
-    /** Sets the add-ons, in their order. */
+    /**
+     * Sets the add-ons, in their order.
+     * Replaces what an earlier call has set; {@link #add} keeps it.
+     */
     public Addons install(Collection<? extends Addon> addons) {
         return new Addons(Given.list("install", addons), helm, purge, keep);
+    }
+
+    /** Adds these add-ons after the earlier ones. */
+    public Addons add(Addon... addons) {
+        var all = new ArrayList<>(install);
+        all.addAll(Given.list("addons", addons));
+        return install(all);
     }
 
     /**

@@ -110,11 +110,17 @@ public final class Chart extends Addon {
     /**
      * Sets the values, as maps, lists, strings, numbers and booleans; null removes a default of the chart. In strings, kha replaces {@code
      * {podSubnet}}, {@code {endpointHost}} and {@code {endpointPort}}. Plans show these values; see {@link #secretValue}.
+     * Replaces what an earlier call has set; {@link #mergeValues} keeps it.
      *
      * @throws IllegalArgumentException for a value of another type
      */
     public Chart values(Map<String, ?> values) {
         return with(v -> v.values = GivenValues.of(values));
+    }
+
+    /** Lays values over the earlier ones, as Helm does with a further file. A written definition then has the result, and names no file. */
+    public Chart mergeValues(Map<String, ?> values) {
+        return with(v -> v.values = fields.values.plus(values));
     }
 
     /** The same with the text of a values file. */

@@ -153,9 +153,15 @@ public final class Etcd {
     /**
      * Sets further flags of etcd, with names without dashes. Building the cluster fails for flags that kha sets itself, and for flags that
      * would undo them ({@code config-file}, {@code wal-dir}, {@code force-new-cluster}).
+     * Replaces what an earlier call has set; {@link #mergeExtraArgs} keeps it.
      */
     public Etcd extraArgs(Map<String, String> extraArgs) {
         return with(v -> v.extraArgs = Given.strings("extraArgs", extraArgs));
+    }
+
+    /** Sets these flags of etcd, and keeps the others. */
+    public Etcd mergeExtraArgs(Map<String, String> args) {
+        return extraArgs(Given.plus(extraArgs(), Given.strings("extraArgs", args)));
     }
 
     /** The hosts that were set as members; empty if etcd runs on the masters. See {@link Cluster#etcdMembers()}. */

@@ -6,6 +6,8 @@ import io.kha.transport.CommandAnswer;
 /**
  * Why a step failed. Faults for simulated hosts are created by {@link io.kha.testing.Fault}. Control characters in the texts are escaped, except line feeds and tabs in {@code said}.
  *
+ * <p>Beside {@code import io.kha.testing.*}, import this type by its name.
+ *
  * @param host the name of the host
  * @param step the id of the step
  * @param operation the operation that failed, without secrets; empty if the step failed while reading

@@ -110,7 +110,10 @@ public final class Kubeadm {
         return Optional.of(values.certificatesDir).filter(path -> !path.isEmpty());
     }
 
-    /** Sets further flags of a program, with names without dashes. Replaces all flags that were set for this program before. */
+    /**
+     * Sets further flags of a program, with names without dashes.
+     * Replaces all flags that were set for this program before; {@link #mergeExtraArgs} keeps them.
+     */
     public Kubeadm extraArgs(Component component, Map<String, String> args) {
         Objects.requireNonNull(component, "component");
         var all = new EnumMap<Component, Map<String, String>>(Component.class);
@@ -120,14 +123,35 @@ public final class Kubeadm {
         return with(v -> v.extraArgs = Collections.unmodifiableMap(all));
     }
 
-    /** Sets fields of the KubeletConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans. */
+    /** Sets these flags of a program, and keeps its others. */
+    public Kubeadm mergeExtraArgs(Component component, Map<String, String> args) {
+        return extraArgs(component, Given.plus(extraArgs(component), Given.strings("extraArgs", args)));
+    }
+
+    /**
+     * Sets fields of the KubeletConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans.
+     * Replaces what an earlier call has set; {@link #mergeKubelet} keeps it.
+     */
     public Kubeadm kubelet(Map<String, ?> fields) {
         return with(v -> v.kubelet = Given.tree("kubelet", fields));
     }
 
-    /** Sets fields of the KubeProxyConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans. */
+    /** Sets these fields of the KubeletConfiguration, and keeps the others. Maps are merged, and lists replaced. */
+    public Kubeadm mergeKubelet(Map<String, ?> fields) {
+        return kubelet(Given.merged(kubelet(), Given.tree("kubelet", fields)));
+    }
+
+    /**
+     * Sets fields of the KubeProxyConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans.
+     * Replaces what an earlier call has set; {@link #mergeKubeProxy} keeps it.
+     */
     public Kubeadm kubeProxy(Map<String, ?> fields) {
         return with(v -> v.kubeProxy = Given.tree("kubeProxy", fields));
+    }
+
+    /** Sets these fields of the KubeProxyConfiguration, and keeps the others. Maps are merged, and lists replaced. */
+    public Kubeadm mergeKubeProxy(Map<String, ?> fields) {
+        return kubeProxy(Given.merged(kubeProxy(), Given.tree("kubeProxy", fields)));
     }
 
     /**

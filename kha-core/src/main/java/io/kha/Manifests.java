@@ -56,7 +56,7 @@ public final class Manifests extends Addon {
         return new Manifests(name, LateManifest.at(manifest));
     }
 
-    /** The same with the text of a manifest. */
+    /** The same with the text of a manifest. For a file, use {@link #of(String, Path)}: with its name as the text, building the cluster fails. */
     public static Manifests of(String name, String manifest) {
         return new Manifests(name, LateManifest.of(GivenManifest.of(manifest)));
     }

@@ -25,7 +25,7 @@ public final class NodeSettings {
         var args = new TreeMap<>(draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET));
         args.putAll(own.kubeletArgs());
         this.kubeletArgs = Collections.unmodifiableMap(args);
-        this.kubelet = Given.tree("kubelet", merged(draft.kubeadm().kubelet(), own.kubelet()));
+        this.kubelet = Given.tree("kubelet", Given.merged(draft.kubeadm().kubelet(), own.kubelet()));
         this.maxUnavailable = own.maxUnavailable().orElse(draft.maintenance().maxUnavailable());
         this.system = draft.system().under(own.system());
     }
@@ -38,16 +38,6 @@ public final class NodeSettings {
         draft.poolsByHost().forEach((host, pool) -> pooled.put(host, byPool.get(pool.name())));
         var withoutPool = new NodeSettings(draft, null);
         return host -> pooled.getOrDefault(host, withoutPool);
-    }
-
-    private static Map<String, Object> merged(Map<?, ?> under, Map<?, ?> over) {
-        var all = new TreeMap<String, Object>();
-        under.forEach((name, value) -> all.put(name.toString(), value));
-        over.forEach((name, value) -> all.merge(
-                name.toString(),
-                value,
-                (was, now) -> was instanceof Map<?, ?> a && now instanceof Map<?, ?> b ? merged(a, b) : now));
-        return all;
     }
 
     /** The node's pool, if it is in one. */

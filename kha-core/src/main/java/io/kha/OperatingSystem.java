@@ -168,9 +168,17 @@ public final class OperatingSystem {
         return with(v -> v.modules = Given.list("modules", names));
     }
 
-    /** Sets kernel settings, now and at each boot. One that the definition drops gets the value back that kha found. */
+    /**
+     * Sets kernel settings, now and at each boot. One that the definition drops gets the value back that kha found.
+     * Replaces what an earlier call has set; {@link #mergeSysctl} keeps it.
+     */
     public OperatingSystem sysctl(Map<String, String> settings) {
         return with(v -> v.sysctl = Collections.unmodifiableMap(new TreeMap<>(Given.strings("sysctl", settings))));
+    }
+
+    /** Sets these kernel settings, and keeps the others. */
+    public OperatingSystem mergeSysctl(Map<String, String> settings) {
+        return sysctl(Given.plus(sysctl(), Given.strings("sysctl", settings)));
     }
 
     /**

@@ -70,6 +70,9 @@ public sealed interface Outcome {
     /**
      * Calls the function for this kind of outcome and returns its result. Replaces an exhaustive {@code switch}, which Java 17 does not
      * have.
+     *
+     * <p>As the argument of an overloaded method, the call needs its type: {@code println(outcome.<String>match(..))}. For kha's own words,
+     * print the outcome itself.
      */
     default <T> T match(
             Function<? super Applied, ? extends T> applied,

@@ -69,9 +69,17 @@ public final class Pool {
         return with(v -> v.hosts = Given.list("hosts", hosts));
     }
 
-    /** Sets the labels of the nodes. An apply removes those that an earlier definition had, and keeps what others have set. */
+    /**
+     * Sets the labels of the nodes. An apply removes those that an earlier definition had, and keeps what others have set.
+     * Replaces what an earlier call has set; {@link #mergeLabels} keeps it.
+     */
     public Pool labels(Map<String, String> labels) {
         return with(v -> v.labels = Collections.unmodifiableMap(new TreeMap<>(Given.strings("labels", labels))));
+    }
+
+    /** Sets these labels, and keeps the others. */
+    public Pool mergeLabels(Map<String, String> labels) {
+        return labels(Given.plus(labels(), Given.strings("labels", labels)));
     }
 
     /** Sets the taints of the nodes as kubectl takes them, such as {@code nvidia.com/gpu=true:NoSchedule}. */
@@ -85,15 +93,31 @@ public final class Pool {
         return with(v -> v.taints = Given.list("taints", taints));
     }
 
-    /** Sets fields of the KubeletConfiguration, which override those of {@link Kubeadm#kubelet(Map)}. Maps are merged, and lists replaced. */
+    /**
+     * Sets fields of the KubeletConfiguration, which override those of {@link Kubeadm#kubelet(Map)}. Maps are merged, and lists replaced.
+     * Replaces what an earlier call has set; {@link #mergeKubelet} keeps it.
+     */
     public Pool kubelet(Map<String, ?> fields) {
         return with(v -> v.kubelet = Given.tree("kubelet", fields));
     }
 
-    /** Sets flags of the kubelet, with names without dashes. They override the cluster's flags of the same name. */
+    /** Sets these fields of the KubeletConfiguration, and keeps the others. Maps are merged, and lists replaced. */
+    public Pool mergeKubelet(Map<String, ?> fields) {
+        return kubelet(Given.merged(kubelet(), Given.tree("kubelet", fields)));
+    }
+
+    /**
+     * Sets flags of the kubelet, with names without dashes. They override the cluster's flags of the same name.
+     * Replaces what an earlier call has set; {@link #mergeKubeletArgs} keeps it.
+     */
     public Pool kubeletArgs(Map<String, String> args) {
         return with(
                 v -> v.kubeletArgs = Collections.unmodifiableMap(new TreeMap<>(Given.strings("kubeletArgs", args))));
+    }
+
+    /** Sets these flags of the kubelet, and keeps the others. */
+    public Pool mergeKubeletArgs(Map<String, String> args) {
+        return kubeletArgs(Given.plus(kubeletArgs(), Given.strings("kubeletArgs", args)));
     }
 
     /** Sets how many of the pool's workers may be out of service at once. The default is {@link Maintenance#maxUnavailable()}. */

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /**
  * The files on this machine that kha can send to hosts, with their digests. They are read once, before any step decides.
  *
+ * <p>Ansible's inventory is {@link io.kha.Inventory}. A step need not name this type: {@code var files = scope.inventory()}.
+ *
  * <p>If the definition has files for several architectures, {@link #on} gives those for a host. The entries whose names begin with {@code @} are for that method.
  *
  * @param programs the programs by name: {@code kubeadm}, {@code kubelet}, {@code cni/bridge}, {@code etcd}, ...

@@ -36,4 +36,9 @@ public final class Fault {
     public static Failure silence() {
         return Failure.of(Failure.Kind.TIMEOUT);
     }
+
+    /** A fault of any kind. With a static import of the kind, a test never names this package's {@code Failure}. */
+    public static Failure of(Failure.Kind kind) {
+        return Failure.of(kind);
+    }
 }

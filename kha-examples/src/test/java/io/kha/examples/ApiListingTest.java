@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,31 @@ class ApiListingTest {
     @Test
     void kubernetes() throws IOException {
         check("kha-k8s", ApiListing.of(KubernetesApi.class));
+    }
+
+    /** With wildcard imports, a name that two packages have does not compile. JShell imports these packages of the JDK. */
+    @Test
+    void noFurtherTypeSharesItsName() throws IOException {
+        var jdk = "lang io math net nio/file util util/concurrent util/function util/prefs util/regex util/stream";
+        var types = new TreeSet<String>();
+        for (var module : List.of("kha-core", "kha-ssh", "kha-k8s")) {
+            Files.readAllLines(Path.of("..", module, "api.txt")).forEach(line -> types.add(line.split("[ $]")[0]));
+        }
+        var names = new TreeSet<String>();
+        var shared = new TreeSet<String>();
+        for (var type : types) {
+            var name = type.substring(type.lastIndexOf('.') + 1);
+            if (!names.add(name)
+                    || Stream.of(jdk.split(" "))
+                            .anyMatch(in ->
+                                    ClassLoader.getSystemResource("java/" + in + "/" + name + ".class") != null)) {
+                shared.add(type);
+            }
+        }
+        assertEquals(
+                List.of("io.kha.step.Inventory", "io.kha.testing.Failure"),
+                List.copyOf(shared),
+                "give the new type another name");
     }
 
     private static void check(String module, SortedSet<String> offered) throws IOException {

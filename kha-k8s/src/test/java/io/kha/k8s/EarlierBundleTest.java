@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EarlierBundleTest {
     @Test
     void aClusterIsBuiltFromItsProgramsImagesChartAndManifest(@TempDir Path cache) {
-        var cluster = Definition.read(Path.of("src/test/resources/released/6edc1b59/bundled.yaml"), name -> Secret.of("swordfish"));
+        var cluster = Definition.read(
+                Path.of("src/test/resources/released/6edc1b59/bundled.yaml"), name -> Secret.of("swordfish"));
         var fleet = SimulatedFleet.of(cluster);
         fleet.realDownloads();
         fleet.registry(image -> false);
@@ -25,7 +26,9 @@ class EarlierBundleTest {
             Converged.to(kha, cluster);
         }
         assertTrue(fleet.host("w").text("/usr/bin/kubelet").endsWith("1.34.90/amd64\n"));
-        assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/from-the-bundle", "", "").found());
-        assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/probe", "", "").found());
+        assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/from-the-bundle", "", "")
+                .found());
+        assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/probe", "", "")
+                .found());
     }
 }

@@ -58,8 +58,8 @@ class SimulatedClientTest {
             ---
             {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: web},
               webhooks: [{name: web.example.org, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {service: {namespace: default, name: web}}}]}
-            """.replace("SELECTOR", "selector: {matchLabels: {app: web}}")
-            .replace("TEMPLATE", "template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}");
+            """.replace("SELECTOR", "selector: {matchLabels: {app: web}}").replace(
+            "TEMPLATE", "template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web}]}}");
 
     /** Each of the client's classes with its kinds. Owners come after what they own, so that each kind has an object to delete. */
     private static final List<String> KINDS = List.of(
@@ -79,7 +79,8 @@ class SimulatedClientTest {
             .workers(Host.of("w", "10.0.0.21"))
             .etcd(Etcd.stacked())
             .network(Cni.flannel("10.244.0.0/16"))
-            .addons(Addons.of(Manifests.of("shop", SHOP), Chart.of("db", "oci://example.org/db", "1.0.0")).helm(Path.of("/bin/sh"))));
+            .addons(Addons.of(Manifests.of("shop", SHOP), Chart.of("db", "oci://example.org/db", "1.0.0"))
+                    .helm(Path.of("/bin/sh"))));
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER);
     private ClusterClient client;
@@ -98,14 +99,18 @@ class SimulatedClientTest {
 
     @Test
     void everyKindIsListedReadAndDeleted() {
-        assertAll(KINDS.stream().map(line -> line.split(" ")).flatMap(words -> Stream.of(words).skip(1).map(kind -> () -> use(words[0], kind))));
+        assertAll(KINDS.stream()
+                .map(line -> line.split(" "))
+                .flatMap(words -> Stream.of(words).skip(1).map(kind -> () -> use(words[0], kind))));
     }
 
     private void use(String group, String kind) throws ReflectiveOperationException {
         var type = Class.forName(CoreV1Api.class.getName().replace("CoreV1", group));
         var api = type.getConstructor(ApiClient.class).newInstance(client.api());
-        var namespaced = Stream.of(type.getMethods()).anyMatch(method -> method.getName().equals("readNamespaced" + kind));
-        var items = ((KubernetesListObject) call(api, "list" + kind + (namespaced ? "ForAllNamespaces" : ""))).getItems();
+        var namespaced =
+                Stream.of(type.getMethods()).anyMatch(method -> method.getName().equals("readNamespaced" + kind));
+        var items =
+                ((KubernetesListObject) call(api, "list" + kind + (namespaced ? "ForAllNamespaces" : ""))).getItems();
         assertFalse(items.isEmpty(), kind);
         for (var item : items) {
             var read = (KubernetesObject) callFor(api, "read", kind, item.getMetadata());
@@ -115,7 +120,8 @@ class SimulatedClientTest {
         callFor(api, "delete", kind, items.get(items.size() - 1).getMetadata());
     }
 
-    private static Object callFor(Object api, String verb, String kind, V1ObjectMeta object) throws ReflectiveOperationException {
+    private static Object callFor(Object api, String verb, String kind, V1ObjectMeta object)
+            throws ReflectiveOperationException {
         return object.getNamespace() == null
                 ? call(api, verb + kind, object.getName())
                 : call(api, verb + "Namespaced" + kind, object.getName(), object.getNamespace());
@@ -130,8 +136,12 @@ class SimulatedClientTest {
     @Test
     void theApiAndItsPodHaveTheVersion() throws ApiException {
         assertEquals("v1.36.2", new VersionApi(client.api()).getCode().execute().getGitVersion());
-        var pod = new CoreV1Api(client.api()).readNamespacedPod("kube-apiserver-m", "kube-system").execute();
-        assertEquals("registry.k8s.io/kube-apiserver:v1.36.2", pod.getSpec().getContainers().get(0).getImage());
+        var pod = new CoreV1Api(client.api())
+                .readNamespacedPod("kube-apiserver-m", "kube-system")
+                .execute();
+        assertEquals(
+                "registry.k8s.io/kube-apiserver:v1.36.2",
+                pod.getSpec().getContainers().get(0).getImage());
     }
 
     @Test
@@ -139,7 +149,8 @@ class SimulatedClientTest {
         fleet.crash(fleet.host("w"));
         var core = new CoreV1Api(client.api());
         assertEquals(2, core.listNode().execute().getItems().size());
-        assertTrue(core.listPodForAllNamespaces().execute().getItems().stream().anyMatch(pod -> "Pending".equals(pod.getStatus().getPhase())));
+        assertTrue(core.listPodForAllNamespaces().execute().getItems().stream()
+                .anyMatch(pod -> "Pending".equals(pod.getStatus().getPhase())));
     }
 
     @Test
@@ -149,11 +160,16 @@ class SimulatedClientTest {
         var own = new V1Deployment().metadata(new V1ObjectMeta().name("own")).spec(spec);
         var read = apps.readNamespacedDeployment("own", "default");
         apps.createNamespacedDeployment("default", own).execute();
-        apps.replaceNamespacedDeployment("own", "default", read.execute().spec(spec.replicas(2))).execute();
+        apps.replaceNamespacedDeployment("own", "default", read.execute().spec(spec.replicas(2)))
+                .execute();
         assertEquals(2, read.execute().getStatus().getReadyReplicas());
 
         var patch = apps.patchNamespacedDeployment("own", "default", new V1Patch("{\"spec\": {\"replicas\": 3}}"));
-        PatchUtils.patch(V1Deployment.class, () -> patch.buildCall(null), V1Patch.PATCH_FORMAT_STRATEGIC_MERGE_PATCH, client.api());
+        PatchUtils.patch(
+                V1Deployment.class,
+                () -> patch.buildCall(null),
+                V1Patch.PATCH_FORMAT_STRATEGIC_MERGE_PATCH,
+                client.api());
         var scale = apps.readNamespacedDeploymentScale("own", "default").execute();
         assertEquals(3, scale.getStatus().getReplicas());
 
@@ -161,7 +177,9 @@ class SimulatedClientTest {
         apps.replaceNamespacedDeploymentScale("own", "default", scale).execute();
         assertEquals(spec.replicas(4), read.execute().getSpec());
 
-        assertEquals("Success", apps.deleteNamespacedDeployment("own", "default").execute().getStatus());
+        assertEquals(
+                "Success",
+                apps.deleteNamespacedDeployment("own", "default").execute().getStatus());
         assertEquals(404, assertThrows(ApiException.class, read::execute).getCode());
     }
 }

@@ -40,6 +40,10 @@ public record GivenManifest(String source, String text, String trouble) {
         if (Objects.requireNonNull(text, "manifest").length() > LIMIT) {
             return new GivenManifest("", "", "the manifest has more than " + LIMIT + " characters");
         }
+        if (text.matches("[\\w./~][^\\r\\n]*") && !text.contains(": ")) { // not shown: a URL may have a password
+            return new GivenManifest(
+                    "", "", "the manifest's text looks like a name: give a file as a Path, and a URL as a URI");
+        }
         return checked("", GivenText.unmarked(text.endsWith("\n") ? text : text + "\n"));
     }
 

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +46,7 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
                 return new GivenValues(
                         sources, Map.of(), (files.size() > 1 ? file.getFileName() + ": " : "") + one.trouble);
             }
-            all = merged(all, one.tree);
+            all = Given.merged(all, one.tree);
         }
         return new GivenValues(sources, mapping("values", all), "");
     }
@@ -62,7 +61,7 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
                 if (!(document instanceof Map<?, ?> map)) {
                     return new GivenValues(List.of(), Map.of(), "the values are not a mapping");
                 }
-                all = merged(all, map);
+                all = Given.merged(all, map);
             }
             return new GivenValues(List.of(), mapping("values", all), "");
         } catch (UnreadableYaml e) {
@@ -70,13 +69,9 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
         }
     }
 
-    /** Helm merges the mappings of several documents or files, and replaces all else. */
-    private static Map<?, ?> merged(Map<?, ?> earlier, Map<?, ?> later) {
-        var all = new HashMap<Object, @Nullable Object>(earlier);
-        later.forEach((key, value) -> all.put(
-                key,
-                all.get(key) instanceof Map<?, ?> old && value instanceof Map<?, ?> map ? merged(old, map) : value));
-        return all;
+    /** These values with others laid over them. Values that could not be read stay so, to be reported. */
+    public GivenValues plus(Map<String, ?> later) {
+        return trouble.isEmpty() ? of(Given.merged(tree, of(later).tree)) : this;
     }
 
     private static Map<String, Object> mapping(String name, Map<?, ?> given) {

@@ -51,6 +51,25 @@ public final class Given {
         return Collections.unmodifiableMap(copy);
     }
 
+    /** A copy in which these keys have these values. New keys come last and sorted, so that the order is the same in each JVM. */
+    public static Map<String, String> plus(Map<String, String> earlier, Map<String, String> later) {
+        var all = new LinkedHashMap<>(earlier);
+        all.putAll(new TreeMap<>(later));
+        return all;
+    }
+
+    /** One tree laid over another: maps are merged key by key, and in all else the later tree wins. */
+    public static Map<String, Object> merged(Map<?, ?> earlier, Map<?, ?> later) {
+        var all = new TreeMap<String, Object>();
+        earlier.forEach((key, value) -> all.put(String.valueOf(key), value));
+        later.forEach((key, value) -> all.put(
+                String.valueOf(key),
+                all.get(String.valueOf(key)) instanceof Map<?, ?> old && value instanceof Map<?, ?> map
+                        ? merged(old, map)
+                        : value));
+        return Collections.unmodifiableMap(all);
+    }
+
     /** A copy of a list of addresses and DNS names, without blanks around them and in small letters. */
     public static List<String> names(String name, Collection<String> values) {
         return list(name, values).stream()

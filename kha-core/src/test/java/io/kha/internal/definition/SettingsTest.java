@@ -37,6 +37,15 @@ class SettingsTest {
     /** Setters whose key has another name, and setters without a choice. */
     private static final Set<String> OTHERS = Set.of(
             "Builder.controlPlane", // the same as masters
+            "Addons.add", // install
+            "Chart.mergeValues", // values
+            "Etcd.mergeExtraArgs", // extraArgs
+            "Kubeadm.mergeExtraArgs", // extraArgs
+            "Kubeadm.mergeKubelet", // kubelet
+            "Kubeadm.mergeKubeProxy", // kubeProxy
+            "Pool.mergeKubelet", // kubelet
+            "Pool.mergeKubeletArgs", // kubeletArgs
+            "Pool.mergeLabels", // labels
             "Dns.zone", // zones
             "Downloads.site", // sites
             "Downloads.version", // versions

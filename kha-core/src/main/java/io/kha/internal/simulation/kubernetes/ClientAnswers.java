@@ -20,14 +20,30 @@ public record ClientAnswers(SimulatedFleet fleet) {
 
     /** The resources whose deletion is answered with the object. All others give a Status. */
     private static final Set<String> RETURNED = Set.of(
-            "csidrivers", "csinodes", "deviceclasses", "persistentvolumeclaims", "persistentvolumes", "pods", "podtemplates",
-            "resourceclaims", "resourceclaimtemplates", "resourcequotas", "resourceslices", "serviceaccounts", "services",
-            "storageclasses", "volumeattachments", "volumeattributesclasses");
+            "csidrivers",
+            "csinodes",
+            "deviceclasses",
+            "persistentvolumeclaims",
+            "persistentvolumes",
+            "pods",
+            "podtemplates",
+            "resourceclaims",
+            "resourceclaimtemplates",
+            "resourcequotas",
+            "resourceslices",
+            "serviceaccounts",
+            "services",
+            "storageclasses",
+            "volumeattachments",
+            "volumeattributesclasses");
 
     public ApiAnswer read(String text, ApiAnswer answer) {
         if (text.startsWith("/version")) {
             var version = Json.read(answer.body()).put("compiler", "gc").put("platform", "linux/amd64");
-            version.put("buildDate", "").put("gitCommit", "").put("gitTreeState", "").put("goVersion", "");
+            version.put("buildDate", "")
+                    .put("gitCommit", "")
+                    .put("gitTreeState", "")
+                    .put("goVersion", "");
             return new ApiAnswer(answer.status(), version.toString());
         }
         if (answer.status() / 100 != 2 || !OBJECTS.matcher(text).matches()) {
@@ -35,8 +51,11 @@ public record ClientAnswers(SimulatedFleet fleet) {
         }
         var path = ApiPath.of(text);
         return switch (path.sub()) {
-            case "", "status" -> new ApiAnswer(answer.status(), whole(path, Json.read(answer.body())).toString());
-            case "scale" -> new ApiAnswer(answer.status(), scale(Json.read(answer.body())).toString());
+            case "", "status" ->
+                new ApiAnswer(
+                        answer.status(), whole(path, Json.read(answer.body())).toString());
+            case "scale" ->
+                new ApiAnswer(answer.status(), scale(Json.read(answer.body())).toString());
             default -> answer;
         };
     }
@@ -45,7 +64,8 @@ public record ClientAnswers(SimulatedFleet fleet) {
         var path = ApiPath.of(text);
         if (method.equals("PUT") && path.sub().equals("scale")) {
             var patch = Json.object();
-            patch.putObject("spec").put("replicas", Json.read(body).at("/spec/replicas").asInt());
+            patch.putObject("spec")
+                    .put("replicas", Json.read(body).at("/spec/replicas").asInt());
             return read(text, verbs.change("PATCH", text, "application/merge-patch+json", patch.toString()));
         }
         var answer = verbs.change(method, text, contentType, body);
@@ -56,14 +76,16 @@ public record ClientAnswers(SimulatedFleet fleet) {
 
     private ObjectNode whole(ApiPath path, ObjectNode answer) {
         var isList = !answer.path("metadata").has("name") && answer.has("items");
-        ApiKinds.kind(path.resource())
-                .ifPresent(kind -> answer.put("apiVersion", path.apiVersion()).put("kind", isList ? kind + "List" : kind));
+        ApiKinds.kind(path.resource()).ifPresent(kind -> answer.put("apiVersion", path.apiVersion())
+                .put("kind", isList ? kind + "List" : kind));
         for (var object : isList ? answer.path("items") : Set.of(answer)) {
             if (path.resource().equals("daemonsets") && object.path("status") instanceof ObjectNode status) {
-                status.put("numberMisscheduled", status.path("numberMisscheduled").asInt());
+                status.put(
+                        "numberMisscheduled", status.path("numberMisscheduled").asInt());
             }
             var component = object.at("/metadata/labels/component").asText();
-            if (object.at("/metadata/annotations").has(Controllers.MIRROR) && object.path("spec") instanceof ObjectNode spec) {
+            if (object.at("/metadata/annotations").has(Controllers.MIRROR)
+                    && object.path("spec") instanceof ObjectNode spec) {
                 fromManifest(component, spec);
             }
         }
@@ -74,9 +96,12 @@ public record ClientAnswers(SimulatedFleet fleet) {
     private void fromManifest(String name, ObjectNode spec) {
         fleet.hosts().stream()
                 .filter(host -> host.name().equals(spec.path("nodeName").asText()))
-                .flatMap(host -> host.below(StaticPods.FOLDER).stream().filter(file -> file.endsWith(".yaml")).map(host::text))
+                .flatMap(host -> host.below(StaticPods.FOLDER).stream()
+                        .filter(file -> file.endsWith(".yaml"))
+                        .map(host::text))
                 .flatMap(text -> YamlTrees.ifReadable(text).stream())
-                .filter(pod -> pod.at("/metadata/name").asText().equals(name) && pod.path("spec").isObject())
+                .filter(pod -> pod.at("/metadata/name").asText().equals(name)
+                        && pod.path("spec").isObject())
                 .findFirst()
                 .ifPresent(pod -> spec.setAll((ObjectNode) pod.path("spec")));
         if (!spec.has("containers")) { // the node is silent, and has lost the file
@@ -88,7 +113,8 @@ public record ClientAnswers(SimulatedFleet fleet) {
         var scale = Json.object().put("apiVersion", "autoscaling/v1").put("kind", "Scale");
         scale.set("metadata", workload.withObject("/metadata").retain("name", "namespace", "uid", "resourceVersion"));
         scale.putObject("spec").put("replicas", workload.at("/spec/replicas").asInt(1));
-        scale.putObject("status").put("replicas", workload.at("/status/replicas").asInt());
+        scale.putObject("status")
+                .put("replicas", workload.at("/status/replicas").asInt());
         return scale;
     }
 }

@@ -169,7 +169,9 @@ public final class SimulatedApi extends BatchingConnection {
             throw new IllegalStateException("the simulated API supports no watches: read the objects again instead");
         }
         var client = new ClientAnswers(fleet);
-        var answer = method.equals("GET") ? client.read(path, get(server(), path)) : client.change(verbs(), method, path, contentType, body);
+        var answer = method.equals("GET")
+                ? client.read(path, get(server(), path))
+                : client.change(verbs(), method, path, contentType, body);
         shared.changed();
         return answer;
     }
