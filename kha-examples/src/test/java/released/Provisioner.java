@@ -33,7 +33,7 @@ import java.util.Map;
  * A program for 6edc1b59. This file does not change any more: it has to compile and to run as it is. With that release, it has written the
  * files in {@code src/test/resources/released/6edc1b59}.
  */
-final class Platform {
+final class Provisioner {
     static final Secret SECRET = Secret.of("A".repeat(43) + "=");
     static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
@@ -81,7 +81,7 @@ final class Platform {
                     .file(Kubeadm.Component.APISERVER, "token", ConfigFile.secret(SECRET))
                     .patches(Map.of("kube-apiserver.yaml", "metadata: {annotations: {team: platform}}"))));
 
-    private Platform() {}
+    private Provisioner() {}
 
     /** Takes the folder for the files. */
     public static void main(String[] arguments) throws IOException {
