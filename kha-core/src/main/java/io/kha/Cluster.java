@@ -281,7 +281,7 @@ public final class Cluster {
 
     /** Builds a {@link Cluster}. Every setter replaces the earlier value. Not thread-safe. */
     public static final class Builder {
-        private final MutableDraft values;
+        final MutableDraft values;
 
         private Builder(Draft draft) {
             values = new MutableDraft(draft);

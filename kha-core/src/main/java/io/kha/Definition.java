@@ -3,9 +3,6 @@ package io.kha;
 import io.kha.internal.checks.Validation;
 import io.kha.internal.definition.DefinitionText;
 import io.kha.internal.definition.Schema;
-import io.kha.internal.userfiles.GivenFile;
-import io.kha.internal.util.GivenText;
-import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -16,11 +13,9 @@ import java.util.function.Function;
 /**
  * Reads and writes the definition of a cluster as YAML or JSON. The keys are the names of the methods of {@link Cluster.Builder} and of the
  * types it takes. A definition has no private keys and no passwords, only references to them: {@code {file: ca.key}}, {@code {env: CA_KEY}}, or
- * {@code {secret: name}} for a secret that the program provides.
+ * {@code {secret: name}} for a secret that the program provides. {@link DefinitionFiles} reads several files, and validates them.
  */
 public final class Definition {
-    private static final int LARGEST = 16 << 20;
-
     private Definition() {}
 
     /**
@@ -35,7 +30,9 @@ public final class Definition {
 
     /** The same, with this {@link Cluster#wording()}, which also holds for the problems of the file. */
     public static Cluster read(Path file, Wording wording) {
-        return file(file, Optional.empty(), Objects.requireNonNull(wording, "wording"));
+        return DefinitionFiles.of(Objects.requireNonNull(file, "file"))
+                .wording(wording)
+                .read();
     }
 
     /**
@@ -46,7 +43,9 @@ public final class Definition {
      * @throws KhaException if the file cannot be read
      */
     public static Cluster read(Path file, Function<String, Secret> secrets) {
-        return file(file, Optional.of(secrets), Wording.JAVA);
+        return DefinitionFiles.of(Objects.requireNonNull(file, "file"))
+                .secrets(secrets)
+                .read();
     }
 
     /**
@@ -59,7 +58,7 @@ public final class Definition {
     }
 
     static Cluster parse(String text, Wording wording) {
-        return cluster("the definition", text, Path::of, Optional.empty(), wording);
+        return cluster(DefinitionText.parse(text, Optional.empty(), wording), wording);
     }
 
     /**
@@ -69,7 +68,7 @@ public final class Definition {
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them with line and column
      */
     public static Cluster parse(String text, Function<String, Secret> secrets) {
-        return cluster("the definition", text, Path::of, Optional.of(secrets), Wording.JAVA);
+        return cluster(DefinitionText.parse(text, Optional.of(secrets), Wording.JAVA), Wording.JAVA);
     }
 
     /**
@@ -114,28 +113,10 @@ public final class Definition {
         return Schema.text();
     }
 
-    private static Cluster file(Path file, Optional<Function<String, Secret>> secrets, Wording wording) {
-        var given = GivenFile.read(Objects.requireNonNull(file, "file"), LARGEST);
-        if (!given.trouble().isEmpty()) {
-            throw new KhaException("the definition cannot be read: " + given.trouble());
-        }
-        var garbled = GivenText.trouble(given.bytes());
-        if (garbled.isPresent()) {
-            throw new KhaException(file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
-        }
-        return cluster(file.toString(), GivenText.of(given.bytes()), file::resolveSibling, secrets, wording);
-    }
-
-    private static Cluster cluster(
-            String name,
-            String text,
-            Function<String, Path> paths,
-            Optional<Function<String, Secret>> secrets,
-            Wording wording) {
-        var definition = DefinitionText.read(Objects.requireNonNull(text, "text"), paths, secrets, wording);
+    static Cluster cluster(DefinitionText definition, Wording wording) {
         var draft = definition.builder().draft();
         var problems = definition.problems(Validation.ofDocument(draft, Instant.now(), wording));
-        InvalidClusterException.throwIfInvalid(Shown.plain(name), problems);
+        InvalidClusterException.throwIfInvalid(definition.name(), problems);
         return new Cluster(draft, problems, Map.of(), wording, definition.sources());
     }
 }

@@ -51,6 +51,6 @@ public final class Failover {
 
     @Override
     public String toString() {
-        return from + (to == null ? "" : " -> " + to + " after " + after);
+        return from + (to == null || after == null ? "" : " -> " + to + " after " + Shown.time(after));
     }
 }

@@ -25,6 +25,14 @@ final class ManifestUrls {
                 .ifPresent(proxy -> change(values, manifest -> manifest.by(url -> download(url, proxy))));
     }
 
+    /** Gives each of them a text without objects, so that nothing is downloaded. */
+    static void skip(MutableDraft values) {
+        change(
+                values,
+                manifest -> manifest.from(
+                        url -> Optional.of(new GivenManifest(url.toString(), "{kind: List, items: []}\n", ""))));
+    }
+
     private static void change(MutableDraft values, UnaryOperator<LateManifest> change) {
         if (values.network != null) {
             values.network = values.network.withManifest(change);

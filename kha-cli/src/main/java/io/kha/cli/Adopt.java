@@ -32,6 +32,7 @@ final class Adopt extends HostsCommand {
 
     @Override
     int execute() throws IOException {
+        var file = onlyFile();
         if (Files.exists(file)) {
             throw new FileAlreadyExistsException(file.toString());
         }

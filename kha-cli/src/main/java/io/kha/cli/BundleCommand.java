@@ -107,8 +107,8 @@ final class BundleCommand extends Subcommand {
     private Path named(Cluster cluster) {
         return cluster.downloads()
                 .flatMap(Downloads::bundle)
-                .orElseThrow(
-                        () -> new KhaException(file + " names no bundle: give a file, as in kha bundle prod.bundle"));
+                .orElseThrow(() ->
+                        new KhaException("the definition names no bundle: give a file, as in kha bundle prod.bundle"));
     }
 
     private void options(Bundle.Options options) {

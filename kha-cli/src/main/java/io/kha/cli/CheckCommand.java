@@ -11,6 +11,11 @@ import picocli.CommandLine.Command;
         footer = {"%nExample:", "  kha check --user ubuntu"})
 final class CheckCommand extends ClusterCommand {
     @Override
+    boolean onlyInspects() {
+        return true;
+    }
+
+    @Override
     boolean needsCluster() {
         return false;
     }

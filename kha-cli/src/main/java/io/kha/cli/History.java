@@ -50,6 +50,11 @@ final class History extends HostsCommand {
     private Login login = new Login();
 
     @Override
+    boolean onlyInspects() {
+        return true;
+    }
+
+    @Override
     int execute() throws IOException {
         var all = revisions();
         var out = terminal().out();

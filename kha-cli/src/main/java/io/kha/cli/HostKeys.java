@@ -12,6 +12,11 @@ final class HostKeys extends Subcommand {
     private Login login = new Login();
 
     @Override
+    boolean onlyInspects() {
+        return true;
+    }
+
+    @Override
     public Integer call() throws InterruptedException {
         if (terminal().simulatedIn().isPresent()) {
             terminal().err().println("The hosts are simulated (KHA_SIMULATED), and have no keys.");

@@ -28,6 +28,7 @@ final class Init extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
+        var file = onlyFile();
         if (Files.exists(file)) {
             throw new KhaException(file + " exists, and kha does not overwrite it: name another file with --file");
         }

@@ -47,6 +47,11 @@ final class Kubeconfig extends ClusterCommand {
     }
 
     @Override
+    boolean onlyInspects() {
+        return !simulated;
+    }
+
+    @Override
     int run(Kha kha, Cluster cluster) {
         boolean real = !isSimulated();
         if (!real && !BackupKey.isStream(target) && Files.exists(target)) {

@@ -53,6 +53,7 @@ public final class Main {
         var line = new CommandLine(new Main());
         Stream.of(
                         new Init(),
+                        new Validate(),
                         new HostKeys(),
                         new BundleCommand(),
                         new CheckCommand(),

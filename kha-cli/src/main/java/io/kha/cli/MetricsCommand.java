@@ -24,6 +24,11 @@ final class MetricsCommand extends ClusterCommand {
     private boolean noPlan;
 
     @Override
+    boolean onlyInspects() {
+        return noPlan && !simulated;
+    }
+
+    @Override
     void checkOptions() throws IOException {
         if (out != null) {
             requireReplaceable(out, "#HELPkha_");

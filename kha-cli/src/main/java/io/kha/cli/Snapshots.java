@@ -28,6 +28,11 @@ final class Snapshots extends ClusterCommand {
     }
 
     @Override
+    boolean onlyInspects() {
+        return !simulated;
+    }
+
+    @Override
     int run(Kha kha, Cluster cluster) {
         var all = kha.snapshots(cluster);
         result(

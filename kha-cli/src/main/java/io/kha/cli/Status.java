@@ -14,6 +14,11 @@ import picocli.CommandLine.Command;
         })
 final class Status extends ClusterCommand {
     @Override
+    boolean onlyInspects() {
+        return !simulated;
+    }
+
+    @Override
     int run(Kha kha, Cluster cluster) {
         var status = kha.status(cluster);
         result(status, status::toJson);

@@ -1,7 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
-import io.kha.Definition;
+import io.kha.DefinitionFiles;
 import io.kha.KhaException;
 import io.kha.Wording;
 import java.nio.file.Files;
@@ -16,8 +16,8 @@ abstract class Subcommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "The cluster's definition. Default: cluster.yaml.")
-    Path file = Path.of("cluster.yaml");
+            description = "The cluster's definition; a further file is laid over it. Default: cluster.yaml.")
+    private Path[] files = {Path.of("cluster.yaml")};
 
     private @Nullable Terminal terminal;
 
@@ -26,13 +26,32 @@ abstract class Subcommand implements Callable<Integer> {
         return this;
     }
 
+    /** Whether the command works without the secrets that only an apply uses. */
+    boolean onlyInspects() {
+        return false;
+    }
+
     final Cluster definition() {
-        if (Files.notExists(file)) {
-            throw new KhaException(
-                    "no such file: " + file + ". kha init writes a definition, and --file names one that you have."
-                            + " If it is lost, kha adopt MASTER gets it back, and kha history MASTER lists the last applies.");
+        return onlyInspects() ? files().readForInspection() : files().read();
+    }
+
+    /** For a command that writes a definition. */
+    final Path onlyFile() {
+        if (files.length > 1) {
+            throw new KhaException("this command writes one file: give --file only once");
         }
-        return Definition.read(file, Wording.COMMAND);
+        return files[0];
+    }
+
+    final DefinitionFiles files() {
+        for (var file : files) {
+            if (Files.notExists(file)) {
+                throw new KhaException(
+                        "no such file: " + file + ". kha init writes a definition, and --file names one that you have."
+                                + " If it is lost, kha adopt MASTER gets it back, and kha history MASTER lists the last applies.");
+            }
+        }
+        return DefinitionFiles.of(files).wording(Wording.COMMAND);
     }
 
     final Terminal terminal() {

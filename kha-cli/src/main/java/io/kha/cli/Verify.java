@@ -17,6 +17,11 @@ final class Verify extends ClusterCommand {
     private boolean deep;
 
     @Override
+    boolean onlyInspects() {
+        return !simulated;
+    }
+
+    @Override
     int run(Kha kha, Cluster cluster) {
         return reported(
                 deep ? Interruption.cleansUp(terminal().err(), () -> kha.verifyDeeply(cluster)) : kha.verify(cluster));

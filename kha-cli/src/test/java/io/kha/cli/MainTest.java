@@ -141,6 +141,41 @@ class MainTest {
     }
 
     @Test
+    void filesAreLaidOverEachOther_andWhoOnlyLooksNeedsNoSecrets() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        var secret = Files.writeString(folder.resolve("secret"), "correct-horse");
+        Files.writeString(folder.resolve("shop.yaml"), """
+    images: {login: {registry.example.org: {user: kha, password: {file: secret}}}}
+    addons:
+      install:
+        - {name: shop, chart: "oci://registry.example.org/shop", version: 1.0.0, secretValue: {a.b: {file: secret}}}
+    """);
+        var both = " -f ./cluster.yaml -f ./shop.yaml";
+        kha(0, "validate").says("is valid");
+        kha(1, "validate -f ./shop.yaml").says("name is missing");
+        kha(1, "init" + both).says("only once");
+        kha(0, "apply --yes" + both);
+        Files.writeString(
+                folder.resolve("all.yaml"), kha(0, "validate --print" + both).out());
+        kha(0, "plan -f ./all.yaml");
+        int findings = kha(0, "verify --json" + both).json().path("findings").size();
+        Files.delete(secret);
+        kha(0, "validate" + both).says("shop.yaml, line 4", "not available");
+        for (var command :
+                List.of("status", "history", "snapshots", "check", "metrics --no-plan", "kubeconfig ./config")) {
+            kha(0, command + both);
+        }
+        assertEquals(
+                findings + 1,
+                kha(0, "verify --json" + both)
+                        .says("is not compared")
+                        .json()
+                        .path("findings")
+                        .size());
+        kha(1, "apply --yes" + both).says("no such file");
+    }
+
+    @Test
     void applyGoesThroughTheVersionsBetween_andASavedPlanDoesNot() throws IOException {
         var text = ONE_MASTER + "workers: [10.0.0.12]\nmaintenance: {upgradeThrough: [1.34.3, 1.35.6]}\n";
         Files.writeString(folder.resolve("cluster.yaml"), text.replace("1.36.2", "1.33.4"));
@@ -575,7 +610,7 @@ class MainTest {
                 .filter(line -> line.matches("  \\w.*"))
                 .map(line -> line.strip().replaceFirst(" .*", ""))
                 .toList();
-        assertEquals(22, commands.size());
+        assertEquals(23, commands.size());
         var completion = kha(0, "completion");
         for (var command : commands) {
             kha(0, command + " --help").says("Example", "kha " + command);

@@ -466,7 +466,7 @@ public final class Ssh implements Transport {
 
     private static Duration positive(Duration d) {
         if (d.toSeconds() < 1) {
-            throw new IllegalArgumentException("a time of at least a second was expected, not " + d);
+            throw new IllegalArgumentException("a time of at least a second was expected, not " + d.toMillis() + " ms");
         }
         return d;
     }

@@ -64,7 +64,8 @@ final class PkiCheck implements Check {
 
     private static void duration(String where, Duration duration, Findings findings) {
         if (duration.compareTo(Duration.ofHours(1)) < 0 || duration.compareTo(CENTURY) > 0) {
-            findings.error(where, duration + " is out of range for certificates", "use one hour to 36500 days");
+            findings.error(
+                    where, Shown.time(duration) + " is out of range for certificates", "use one hour to 36500 days");
         }
     }
 

@@ -2,6 +2,7 @@ package io.kha.internal.definition;
 
 import io.kha.KhaException;
 import io.kha.Secret;
+import io.kha.internal.model.UnreadSecrets;
 import io.kha.internal.pki.DerText;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ArmouredKey;
@@ -9,6 +10,7 @@ import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.Shown;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,7 +95,9 @@ record ContentCodec<T>(
             if (KINDS.containsKey(kind)) {
                 return Scalars.FLAG
                         .read(name, kind + ": ...", context)
-                        .flatMap(text -> bytes(kind, text, name, context))
+                        .flatMap(text -> mayLack(value, context) && isMissing(kind, text, name, context)
+                                ? Optional.of(standIn(value, name, context))
+                                : bytes(kind, text, name, context))
                         .filter(bytes -> isSound(bytes, name, context))
                         .filter(bytes -> isFilled(bytes, kind, name, context))
                         .map(decoder);
@@ -104,6 +108,35 @@ record ContentCodec<T>(
                 "the source of the content is missing",
                 "write {file: PATH}, or {env: NAME} for an environment variable");
         return Optional.empty();
+    }
+
+    private static boolean mayLack(Value setting, ReadContext context) {
+        return context.purpose == Purpose.VALIDATE
+                || (context.purpose == Purpose.INSPECT && UnreadSecrets.mayInclude(setting.where()));
+    }
+
+    private boolean isMissing(String kind, String name, Value source, ReadContext context) {
+        context.named(source, name);
+        return switch (kind) {
+            case "file" ->
+                decoder.apply(UnreadSecrets.TEXT.getBytes(StandardCharsets.UTF_8)) instanceof Secret
+                        && Scalars.PATH
+                                .read(source, "file: ca.key", context)
+                                .filter(file -> !Files.isReadable(file))
+                                .isPresent();
+            case "env" -> Environment.get(name).orElse("").isBlank();
+            default -> context.secrets().map(all -> all.apply(name)).isEmpty();
+        };
+    }
+
+    private static byte[] standIn(Value setting, Value source, ReadContext context) {
+        context.warning(
+                source,
+                ValueNames.what(source) + " is not available here, and was not checked",
+                "provide it for a plan or an apply");
+        // A key is checked together with its certificate, or with the other keys of its list.
+        context.markInvalid(setting.where().replaceFirst("(?<=Ca|credentials)\\.\\w+$|\\[\\d+]$", ""));
+        return UnreadSecrets.TEXT.getBytes(StandardCharsets.UTF_8);
     }
 
     private boolean isSound(byte[] bytes, Value source, ReadContext context) {

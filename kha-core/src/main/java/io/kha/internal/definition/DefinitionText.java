@@ -10,6 +10,7 @@ import io.kha.internal.util.SecretRule;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -26,13 +27,26 @@ public final class DefinitionText {
     /**
      * Reads YAML or JSON. Reports mistakes in the text as {@link #problems}, not as exceptions.
      *
-     * @param paths resolves a path in the text
      * @param secrets the caller's secrets by name; empty if the caller has none
      */
     public static DefinitionText read(
-            String text, Function<String, Path> paths, Optional<Function<String, Secret>> secrets, Wording wording) {
-        var context = new ReadContext(paths, secrets, wording);
-        var builder = YamlReader.read(text, context).map(fields -> Settings.CLUSTER.read(fields, context));
+            List<Path> files, Optional<Function<String, Secret>> secrets, Wording wording, Purpose purpose) {
+        var context = new ReadContext(secrets, wording, purpose);
+        var layers = new Layers(context);
+        files.forEach(layers::add);
+        return of(layers, context);
+    }
+
+    /** The same for a text. */
+    public static DefinitionText parse(String text, Optional<Function<String, Secret>> secrets, Wording wording) {
+        var context = new ReadContext(secrets, wording, Purpose.CHANGE);
+        var layers = new Layers(context);
+        layers.add(Layer.TEXT, Objects.requireNonNull(text, "text"));
+        return of(layers, context);
+    }
+
+    private static DefinitionText of(Layers layers, ReadContext context) {
+        var builder = layers.merged().map(fields -> Settings.CLUSTER.read(fields, context));
         if (builder.isEmpty()) {
             context.stop();
         }
@@ -42,6 +56,11 @@ public final class DefinitionText {
     /** Returns the cluster, without the settings that could not be read. */
     public Cluster.Builder builder() {
         return builder;
+    }
+
+    /** Returns what a message calls the definition. */
+    public String name() {
+        return context.name();
     }
 
     /** Returns how the text names its files and secrets. */

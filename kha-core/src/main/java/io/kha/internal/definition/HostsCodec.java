@@ -43,7 +43,7 @@ record HostsCodec(ListCodec<Host> list) implements Codec<List<Host>> {
         }
         // The model's checks count hosts, not items.
         var placed = IntStream.range(0, items.size())
-                .mapToObj(i -> placed(items.get(i), value.where() + "[" + i + "]", context))
+                .mapToObj(i -> context.placed(items.get(i), value.where() + "[" + i + "]"))
                 .toList();
         var read = list.read(new Value.Items(value.where(), value.position(), placed), example, context);
         if (!whole) {
@@ -119,19 +119,6 @@ record HostsCodec(ListCodec<Host> list) implements Codec<List<Host>> {
         return texts.stream()
                 .<Value>map(text -> new Value.Scalar(scalar.where(), scalar.position(), text, scalar.plain()))
                 .toList();
-    }
-
-    /** The same value as another setting, at the same place in the text. */
-    private static Value placed(Value value, String where, ReadContext context) {
-        context.position(where, value.position());
-        if (value instanceof Value.Fields host) {
-            var fields = new LinkedHashMap<String, Value>();
-            host.fields().forEach((key, field) -> fields.put(key, placed(field, Value.beneath(where, key), context)));
-            return new Value.Fields(where, value.position(), fields);
-        }
-        return value instanceof Value.Scalar scalar
-                ? new Value.Scalar(where, value.position(), scalar.text(), scalar.plain())
-                : new Value.Items(where, value.position(), ((Value.Items) value).items());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.ManifestSecrets;
+import io.kha.internal.util.ManifestObjects;
 import io.kha.internal.util.Shown;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -50,6 +51,33 @@ record ManifestCodec<T>(
 
     @Override
     public Optional<T> read(Value value, String example, ReadContext context) {
+        var read = given(value, example, context);
+        if (context.purpose == Purpose.VALIDATE && read.isPresent()) {
+            if (isUrl(value)) {
+                context.warning(value, "the manifest was not downloaded", "make a plan to check it");
+            } else {
+                checkObjects(manifest.apply(read.get()), value, context);
+            }
+        }
+        return read;
+    }
+
+    private static boolean isUrl(Value value) {
+        return value instanceof Value.Scalar scalar && scalar.text().matches("(?i)https?://.*");
+    }
+
+    /** Otherwise only a plan looks at them. */
+    private static void checkObjects(GivenManifest given, Value value, ReadContext context) {
+        try {
+            if (given.trouble().isEmpty() && ManifestObjects.of(given.text()).isEmpty()) {
+                context.error(value, "the manifest has no objects", "check that it is the right file");
+            }
+        } catch (KhaException e) {
+            context.error(value, String.valueOf(e.getMessage()), "correct the manifest");
+        }
+    }
+
+    private Optional<T> given(Value value, String example, ReadContext context) {
         if (value instanceof Value.Scalar scalar && scalar.text().contains("\n")) {
             var read = ofText.apply(scalar.text());
             secret(manifest.apply(read))
@@ -57,7 +85,7 @@ record ManifestCodec<T>(
                             context.warning(value, what, "put the manifest into a file, and name that file here"));
             return Optional.of(read);
         }
-        if (value instanceof Value.Scalar scalar && scalar.text().matches("(?i)https?://.*")) {
+        if (value instanceof Value.Scalar scalar && isUrl(value)) {
             try {
                 return Optional.of(ofUrl.apply(new URI(scalar.text())));
             } catch (URISyntaxException e) {

@@ -93,6 +93,6 @@ final class Meant {
             long hundredths = new BigDecimal(amount.group(1)).movePointRight(2).longValueExact();
             sum = sum.plus(unit.get().getValue().multipliedBy(hundredths).dividedBy(100));
         }
-        return sum.isZero() ? Optional.empty() : Optional.of(Scalars.time(sum));
+        return sum.isZero() ? Optional.empty() : Optional.of(Shown.time(sum));
     }
 }

@@ -50,6 +50,12 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         return new NormalForm(yaml, writer.contents, writer.needs);
     }
 
+    /** Only the text, of a definition as it was read. */
+    public static String yaml(Draft draft, Sources sources) {
+        var writer = new Writer(sources, new TreeMap<>(), new TreeMap<>());
+        return DocumentWriter.yaml(writer.mapping(Settings.CLUSTER.write(draft, "", writer), ""));
+    }
+
     private static Map<String, String> contents(Cluster cluster, Inventory inventory, Sources sources) {
         var all = new TreeMap<String, String>();
         for (var chart : Charts.of(cluster)) {

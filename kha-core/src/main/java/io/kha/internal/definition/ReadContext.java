@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -24,7 +26,13 @@ final class ReadContext {
 
     final Wording wording;
     final Sources sources = new Sources(new HashMap<>(), new HashMap<>());
-    private final Function<String, Path> paths;
+    final Purpose purpose;
+
+    /** The document from whose folder the history names the paths of all. */
+    Layer top = Layer.TEXT;
+
+    private Layer current = Layer.TEXT;
+    private final List<Layer> layers = new ArrayList<>();
     private final Optional<Function<String, Secret>> secrets;
     private final List<Found> found = new ArrayList<>();
     private final Map<String, Position> positions = new HashMap<>();
@@ -35,19 +43,43 @@ final class ReadContext {
     /**
      * Creates a context without problems.
      *
-     * @param paths resolves a path in the document
      * @param secrets the caller's secrets by name; empty if the caller has none
      */
-    ReadContext(Function<String, Path> paths, Optional<Function<String, Secret>> secrets, Wording wording) {
+    ReadContext(Optional<Function<String, Secret>> secrets, Wording wording, Purpose purpose) {
         this.wording = wording;
-        this.paths = paths;
+        this.purpose = purpose;
         this.secrets = secrets;
     }
 
+    /** Tells which document is parsed next. */
+    void begin(Layer layer) {
+        layers.add(layer);
+        current = layer;
+    }
+
+    /** Returns a position that knows its document. */
+    Position located(Position position) {
+        return position.layer() == null ? new Position(position.line(), position.column(), current, null) : position;
+    }
+
+    String name() {
+        return layers.size() > 1 ? "the definition" : Shown.plain(current.file().toString());
+    }
+
     Path path(Value value, String text) {
-        var path = text.startsWith("~/") ? Environment.expanded(Path.of(text)) : paths.apply(text);
-        named(value, text);
-        sources.paths().put(path.toAbsolutePath().toString(), text);
+        var layer = Objects.requireNonNullElse(value.position().layer(), current);
+        var path = layer.resolve(text);
+        var absolute = path.toAbsolutePath();
+        var written = text;
+        if (purpose == Purpose.VALIDATE) { // what is printed can be saved in any folder
+            written = absolute.toString();
+        } else if (layers.size() > 1
+                && !text.matches("~?/.*")
+                && !layer.folder().equals(top.folder())) {
+            written = top.folder().relativize(layer.folder()).resolve(text).toString();
+        }
+        named(value, written);
+        sources.paths().put(absolute.toString(), written);
         return path;
     }
 
@@ -70,15 +102,21 @@ final class ReadContext {
 
     /** Reports a problem at a position. */
     void error(Position position, String where, String what, String remedy) {
-        found.add(new Found(position, Problem.error(at(position, where), what, remedy)));
+        found.add(new Found(located(position), Problem.error(Shown.plain(where), what, remedy)));
     }
 
     void warning(Value value, String what, String remedy) {
-        found.add(new Found(value.position(), Problem.warning(at(value.position(), value.where()), what, remedy)));
+        found.add(new Found(value.position(), Problem.warning(Shown.plain(value.where()), what, remedy)));
     }
 
-    private static String at(Position position, String where) {
-        return where.isEmpty() ? position.toString() : position + ", " + Shown.plain(where);
+    private Problem withPosition(Found it) {
+        var at = layers.size() > 1 ? it.position().withFile() : it.position().toString();
+        var problem = it.problem();
+        return new Problem(
+                problem.severity(),
+                problem.where().isEmpty() ? at : at + ", " + problem.where(),
+                problem.what(),
+                problem.remedy());
     }
 
     /** Reports a missing key, unless a problem of the key itself explains why the key is missing. */
@@ -114,6 +152,26 @@ final class ReadContext {
         positions.put(normalized(where), position);
     }
 
+    void forgetPositions() {
+        positions.clear();
+    }
+
+    /** Returns the same value as another setting, at the same place in the text. */
+    Value placed(Value value, String where) {
+        position(where, value.position());
+        if (value instanceof Value.Scalar scalar) {
+            return new Value.Scalar(where, value.position(), scalar.text(), scalar.plain());
+        }
+        if (value instanceof Value.Fields mapping) {
+            var fields = new LinkedHashMap<String, Value>();
+            mapping.fields().forEach((key, field) -> fields.put(key, placed(field, Value.beneath(where, key))));
+            return new Value.Fields(where, value.position(), fields);
+        }
+        var items = new ArrayList<Value>();
+        ((Value.Items) value).items().forEach(item -> items.add(placed(item, where + "[" + items.size() + "]")));
+        return new Value.Items(where, value.position(), items);
+    }
+
     /** Leaves out all problems of the model, because the text could not be read. */
     void stop() {
         stopped = true;
@@ -124,8 +182,9 @@ final class ReadContext {
         return found.size();
     }
 
+    /** Whether the document that is being parsed has any. */
     boolean hasProblems() {
-        return !found.isEmpty();
+        return found.stream().anyMatch(it -> current.equals(it.position().layer()));
     }
 
     /** Returns the problems of the document and those that the model's checks found, in the order of the lines. */
@@ -134,15 +193,17 @@ final class ReadContext {
         for (var problem : stopped ? List.<Problem>of() : model) {
             var where = redirected(problem.where());
             if (!isInvalid(where)) {
-                var position = nearest(where);
+                var position = located(nearest(where));
                 all.add(new Found(
                         position,
-                        new Problem(problem.severity(), at(position, where), problem.what(), problem.remedy())));
+                        new Problem(problem.severity(), Shown.plain(where), problem.what(), problem.remedy())));
             }
         }
-        all.sort(Comparator.comparingInt((Found f) -> f.position().line())
-                .thenComparingInt(f -> f.position().column()));
-        return all.stream().map(Found::problem).toList();
+        all.sort(
+                Comparator.comparingInt((Found f) -> layers.indexOf(f.position().layer()))
+                        .thenComparingInt(f -> f.position().line())
+                        .thenComparingInt(f -> f.position().column()));
+        return all.stream().map(this::withPosition).toList();
     }
 
     private String redirected(String where) {

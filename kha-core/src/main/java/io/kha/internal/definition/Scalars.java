@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.util.Shown;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -65,7 +66,7 @@ final class Scalars {
             "a duration in d, h, m or s",
             Schema.of("type", "string", "pattern", "^" + TIME + "$"),
             (s, r) -> time(s.text()),
-            Scalars::time,
+            Shown::time,
             Meant::time);
 
     private Scalars() {}
@@ -111,26 +112,6 @@ final class Scalars {
                     ("P" + text.substring(0, days) + (rest.isEmpty() ? "" : "T" + rest)).toUpperCase(Locale.ROOT)));
         } catch (DateTimeException e) {
             return Optional.empty(); // larger than a Duration
-        }
-    }
-
-    static String time(Duration time) {
-        var text = new StringBuilder();
-        part(text, time.toDaysPart(), "d");
-        part(text, time.toHoursPart(), "h");
-        part(text, time.toMinutesPart(), "m");
-        if (time.toNanosPart() > 0 || time.toSecondsPart() > 0) {
-            text.append(Duration.ofSeconds(time.toSecondsPart(), time.toNanosPart())
-                    .toString()
-                    .substring(2)
-                    .toLowerCase(Locale.ROOT));
-        }
-        return text.toString();
-    }
-
-    private static void part(StringBuilder text, long count, String unit) {
-        if (count > 0) {
-            text.append(count).append(unit);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Generates the JSON Schema of a cluster's definition. */
@@ -18,7 +19,9 @@ public final class Schema {
                 "title",
                 "The definition of a Kubernetes cluster for kha");
         schema.putAll(Settings.CLUSTER.schema());
-        schema.put("patternProperties", of(NOT_SETTINGS, of()));
+        var bases =
+                of("description", "The file or files that this one is laid over.", "type", List.of("string", "array"));
+        schema.put("patternProperties", of(NOT_SETTINGS, of(), "^" + Layers.EXTENDS + "$", bases));
         return DocumentWriter.json(schema);
     }
 

@@ -68,6 +68,9 @@ final class UnknownKeys {
 
     /** Returns the place where a key of this name is known. Prefers a mapping just above the key, which is mostly an error of indentation. */
     private static Optional<String> parent(String name, Value.Fields given, ReadContext context) {
+        if (given.where().isEmpty() && name.matches("extend|(include|import|inherit|base)s?")) {
+            return Optional.of("write " + Layers.EXTENDS);
+        }
         var parents = Settings.parents(name);
         if (parents.contains("") && !name.equals("name")) { // a name elsewhere is not the cluster's
             return Optional.of("move " + name + " to the top level");

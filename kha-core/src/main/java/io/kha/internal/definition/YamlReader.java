@@ -232,8 +232,8 @@ final class YamlReader {
         }
     }
 
-    private static Position position(Node node) {
-        return position(node.getStartMark());
+    private Position position(Node node) {
+        return context.located(position(node.getStartMark()));
     }
 
     static Position position(Mark mark) {

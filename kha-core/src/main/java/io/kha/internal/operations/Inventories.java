@@ -18,6 +18,7 @@ import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.inventory.ReleaseSites;
 import io.kha.internal.inventory.ReleaseSource;
 import io.kha.internal.inventory.StandInReleases;
+import io.kha.internal.model.UnreadSecrets;
 import io.kha.internal.progress.DownloadEvents;
 import io.kha.internal.recipe.NeededFiles;
 import io.kha.internal.releases.Artifacts;
@@ -67,6 +68,7 @@ public final class Inventories implements AutoCloseable {
 
     /** For a plan that is only looked at: what is on this machine. The plan has an error if that is not enough. */
     public Inventory atHand(Cluster cluster) throws InterruptedException {
+        UnreadSecrets.refuse(cluster);
         var programs = new DownloadedPrograms(reader, cluster);
         if (programs.artifacts().isEmpty()) {
             return programs.named();
@@ -94,6 +96,7 @@ public final class Inventories implements AutoCloseable {
     /** The same, with a further listener. */
     public Inventory fetched(Cluster cluster, Consumer<? super Event> progress, Cancellation cancellation)
             throws InterruptedException {
+        UnreadSecrets.refuse(cluster);
         var programs = new DownloadedPrograms(reader, cluster);
         if (bundle(cluster).isPresent()) {
             return bundled(cluster, programs, watcher(cluster, progress, cancellation));
@@ -116,6 +119,7 @@ public final class Inventories implements AutoCloseable {
 
     /** Plans with the files that are on this machine, which spares the hosts a question. If these are not enough, downloads and plans again. */
     public Plan plan(Cluster cluster, Consumer<? super Event> progress, Planning planning) throws InterruptedException {
+        UnreadSecrets.refuse(cluster);
         var programs = new DownloadedPrograms(reader, cluster);
         if (programs.artifacts().isEmpty()) {
             return planning.plan(programs.named());

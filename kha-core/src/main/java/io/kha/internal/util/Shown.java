@@ -1,5 +1,7 @@
 package io.kha.internal.util;
 
+import java.time.Duration;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Prepares values for messages: in quotes, with control characters escaped, and long ones cut. */
@@ -88,5 +90,29 @@ public final class Shown {
                     Character.SURROGATE -> true;
             default -> false;
         };
+    }
+
+    /** A duration as a definition has it, such as {@code 1d12h}. */
+    public static String time(Duration time) {
+        if (time.isNegative() || time.isZero()) {
+            return time.toSeconds() + "s";
+        }
+        var text = new StringBuilder();
+        part(text, time.toDaysPart(), "d");
+        part(text, time.toHoursPart(), "h");
+        part(text, time.toMinutesPart(), "m");
+        if (time.toNanosPart() > 0 || time.toSecondsPart() > 0) {
+            text.append(Duration.ofSeconds(time.toSecondsPart(), time.toNanosPart())
+                    .toString()
+                    .substring(2)
+                    .toLowerCase(Locale.ROOT));
+        }
+        return text.toString();
+    }
+
+    private static void part(StringBuilder text, long count, String unit) {
+        if (count > 0) {
+            text.append(count).append(unit);
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.kha.Chart;
 import io.kha.Finding;
 import io.kha.Problem;
 import io.kha.internal.model.Charts;
+import io.kha.internal.model.UnreadSecrets;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.step.LiveObjects;
@@ -38,14 +39,24 @@ public final class ChartsCheck extends NamedCheck {
             boolean whole =
                     last.isPresent() && ChartReady.missing(last.get(), fleet).isEmpty();
             var remedy = "plan and apply the definition";
-            ChartState.difference(chart, fleet, false)
-                    .map(what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy))
-                    .ifPresent(findings::add);
-            Known.asked(() -> ChartObjects.lines(chart, fleet))
-                    .orElse(List.of())
-                    .forEach(what -> findings.add(warning(
-                            "", about + Shown.plain(what), remedy + ", or put the change into the chart's values")));
-            untold(chart, fleet).forEach(what -> findings.add(warning("", about + what, ObjectChanges.UNTOLD_REMEDY)));
+            if (!UnreadSecrets.in(chart)) {
+                ChartState.difference(chart, fleet, false)
+                        .map(what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy))
+                        .ifPresent(findings::add);
+                Known.asked(() -> ChartObjects.lines(chart, fleet))
+                        .orElse(List.of())
+                        .forEach(what -> findings.add(warning(
+                                "",
+                                about + Shown.plain(what),
+                                remedy + ", or put the change into the chart's values")));
+                untold(chart, fleet)
+                        .forEach(what -> findings.add(warning("", about + what, ObjectChanges.UNTOLD_REMEDY)));
+            } else if (whole) { // a difference could show the secret, which kha cannot mask
+                findings.add(
+                        warning("", about + "it is not compared with the definition", "provide its secret values"));
+            } else {
+                findings.add(error("", about + "it is not deployed, or lacks objects", remedy));
+            }
             boolean repair = !fleet.cluster().outForRepair().isEmpty(); // which may or may not be the cause
             if (!repair && !ChartReady.nodesTakePods(fleet)) {
                 continue; // other checks tell why

@@ -27,7 +27,7 @@ public final class PersonalKubeconfig {
     /** Checks what the certificate is to say. */
     public static LeafRequest request(String user, Duration life, String... groups) {
         if (life.compareTo(Duration.ofMinutes(1)) < 0 || life.toDays() > 36_500) {
-            throw new IllegalArgumentException("the life must be one minute to 36500 days, not " + life);
+            throw new IllegalArgumentException("the life must be one minute to 36500 days, not " + Shown.time(life));
         }
         Stream.concat(Stream.of(user), Stream.of(groups))
                 .filter(name ->

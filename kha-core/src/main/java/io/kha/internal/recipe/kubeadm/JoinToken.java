@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Secret;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -42,7 +43,7 @@ public record JoinToken(String key, Secret secret, Instant end) implements Step 
      */
     public static JoinToken create(Source source, Duration life) {
         if (life.compareTo(Duration.ofMinutes(1)) < 0) {
-            throw new IllegalArgumentException("a token must live for at least a minute, not " + life);
+            throw new IllegalArgumentException("a token must live for at least a minute, not " + Shown.time(life));
         }
         return new JoinToken(
                 letters(source.random(), 6),

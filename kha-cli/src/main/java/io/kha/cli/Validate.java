@@ -1,0 +1,28 @@
+package io.kha.cli;
+
+import java.nio.charset.StandardCharsets;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "validate",
+        description = "Checks the definition and its files, without hosts, network or secrets.",
+        footer = {"%nExamples:", "  kha validate", "  kha validate -f base.yaml -f prod.yaml --print"})
+final class Validate extends Subcommand {
+    @Option(
+            names = "--print",
+            description = "Print all files as one definition, without secrets, instead of the warnings.")
+    private boolean print;
+
+    @Override
+    public Integer call() {
+        if (print) {
+            terminal().out().writeBytes(files().toYaml().getBytes(StandardCharsets.UTF_8)); // in any locale
+        } else {
+            files().validate()
+                    .forEach(warning -> terminal().err().println(terminal().shown("warning: " + warning)));
+            terminal().out().println("The definition is valid.");
+        }
+        return Main.DONE;
+    }
+}

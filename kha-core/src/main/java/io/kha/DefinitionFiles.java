@@ -1,0 +1,89 @@
+package io.kha;
+
+import io.kha.internal.definition.DefinitionText;
+import io.kha.internal.definition.NormalForm;
+import io.kha.internal.definition.Purpose;
+import io.kha.internal.util.Given;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The files of a {@link Definition}, each laid over those before it and over those that it names by {@code extends}. Mappings merge by
+ * key, add-ons and pools by name; null removes a key, and all else is replaced. A file can also be what {@code terraform output -json}
+ * prints, of which only the output {@code kha} counts. Relative paths begin at the folder of their own file.
+ *
+ * <p>Immutable: each call reads the files anew. It throws an {@link InvalidClusterException} with all errors and their files and lines,
+ * or a {@link KhaException} if a file cannot be read.
+ */
+public final class DefinitionFiles {
+    private final List<Path> files;
+    private final Optional<Function<String, Secret>> secrets;
+    private final Wording wording;
+
+    private DefinitionFiles(List<Path> files, Optional<Function<String, Secret>> secrets, Wording wording) {
+        this.files = files;
+        this.secrets = secrets;
+        this.wording = wording;
+    }
+
+    /** One or more files, the base first. */
+    public static DefinitionFiles of(Path... files) {
+        if (files.length == 0) {
+            throw new IllegalArgumentException("a definition needs at least one file");
+        }
+        return new DefinitionFiles(Given.list("files", Arrays.asList(files)), Optional.empty(), Wording.JAVA);
+    }
+
+    /** Sets the function that returns the secret for {@code {secret: name}}, or null if there is none. */
+    public DefinitionFiles secrets(Function<String, Secret> secrets) {
+        return new DefinitionFiles(files, Optional.of(secrets), wording);
+    }
+
+    /** Sets the {@link Cluster#wording()}, which also holds for the problems of the files. */
+    public DefinitionFiles wording(Wording wording) {
+        return new DefinitionFiles(files, secrets, Objects.requireNonNull(wording, "wording"));
+    }
+
+    /** Reads the cluster. */
+    public Cluster read() {
+        return read(Purpose.CHANGE);
+    }
+
+    /**
+     * Reads the cluster for {@link Kha#status} and {@link Kha#verify}. The secret values of charts, and the passwords of registries,
+     * charts and downloads may be missing. If any is, {@link Kha#plan} refuses the cluster, and kha cannot mask that secret in logs.
+     */
+    public Cluster readForInspection() {
+        return read(Purpose.INSPECT);
+    }
+
+    /**
+     * Checks the definition and the local files that it names, without hosts or the network.
+     *
+     * @return the warnings, among them one for each URL and each missing secret or variable, which were not checked
+     */
+    public List<Problem> validate() {
+        return read(Purpose.VALIDATE).warnings();
+    }
+
+    /**
+     * {@linkplain #validate Validates} the files, and returns them as one definition with absolute paths and without defaults. Secrets
+     * stay references. It reads back as an equal cluster, unless a plain value looks secret: that becomes {@code <not-recorded>}.
+     */
+    public String toYaml() {
+        var cluster = read(Purpose.VALIDATE);
+        return NormalForm.yaml(cluster.draft, cluster.sources);
+    }
+
+    private Cluster read(Purpose purpose) {
+        var definition = DefinitionText.read(files, secrets, wording, purpose);
+        if (purpose == Purpose.VALIDATE) {
+            ManifestUrls.skip(definition.builder().values);
+        }
+        return Definition.cluster(definition, wording);
+    }
+}

@@ -1,0 +1,76 @@
+package io.kha.internal.definition;
+
+import io.kha.internal.util.Shown;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds files that merge well, but hardly as their author meant: above all, a cluster with the hosts or the name of another. */
+record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
+    private static final Pattern ADDRESSES = Pattern.compile(
+            "masters|workers|leaving|pools\\[\\d+]\\.hosts|etcd\\.(members|existing\\.endpoints)|endpoint\\.(vip|existing)");
+
+    void check(Value.Fields merged) {
+        // Terraform prints {} where it has no state.
+        documents.stream()
+                .filter(document -> document.fields().isEmpty())
+                .forEach(document ->
+                        context.warning(document, "the file has no settings", "check that it is the right one"));
+        var names = having("name");
+        var masters = having("masters");
+        if (names.isEmpty() || masters.isEmpty()) {
+            return;
+        }
+        int named = names.get(names.size() - 1);
+        int hosted = masters.get(masters.size() - 1);
+        var other = names.stream().filter(i -> !name(i).equals(name(named))).reduce((first, last) -> last);
+        if (other.isPresent()) {
+            int last = Math.max(other.get(), masters.get(0) < named ? masters.get(0) : 0);
+            var theirs = documents.subList(0, last + 1).stream()
+                    .map(it -> it.position().layer())
+                    .toList();
+            addresses(merged)
+                    .filter(value -> theirs.contains(value.position().layer()))
+                    .forEach(value -> context.error(
+                            value,
+                            "the cluster " + name(named) + " would inherit this from the cluster " + name(other.get()),
+                            "set it in " + documents.get(named).position().layer() + ", or remove it there with null"));
+        } else if (names.size() == 1 && masters.size() > 1 && named < hosted) {
+            context.error(
+                    Objects.requireNonNull(documents.get(hosted).fields().get("masters")),
+                    "these replace the masters of the cluster " + name(named) + ", but inherit its name",
+                    "give this file a name too: another one for another cluster, or else the same");
+        }
+        Stream.of("kubernetes", "network")
+                .flatMap(key -> having(key).stream().limit(1))
+                .filter(first -> first > names.get(0))
+                .findFirst()
+                .ifPresent(base -> context.warning(
+                        documents.get(base),
+                        "this file looks like the base, but comes later, so its settings win",
+                        "give it first, or name it by extends in "
+                                + documents.get(names.get(0)).position().layer()));
+    }
+
+    private List<Integer> having(String key) {
+        return IntStream.range(0, documents.size())
+                .filter(i -> documents.get(i).fields().containsKey(key))
+                .boxed()
+                .toList();
+    }
+
+    private String name(int document) {
+        return Shown.quoted(Overlay.text(documents.get(document), "name"));
+    }
+
+    private static Stream<Value> addresses(Value value) {
+        var parts = value instanceof Value.Fields mapping
+                ? mapping.fields().values()
+                : value instanceof Value.Items list ? list.items() : List.<Value>of();
+        return ADDRESSES.matcher(value.where()).matches()
+                ? Stream.of(value).filter(it -> it instanceof Value.Scalar ? !it.isEmpty() : !parts.isEmpty())
+                : parts.stream().flatMap(LayerMistakes::addresses);
+    }
+}

@@ -1,0 +1,100 @@
+package io.kha.internal.definition;
+
+import io.kha.KhaException;
+import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.GivenText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Gathers the documents of a definition: each once, and after those that it extends. */
+final class Layers {
+    static final String EXTENDS = "extends";
+    private static final int LARGEST = 16 << 20;
+    private static final int MOST = 32;
+
+    private final ReadContext context;
+    private final List<Value.Fields> documents = new ArrayList<>();
+    private final Set<Path> begun = new HashSet<>();
+    private final Set<Path> ended = new HashSet<>();
+    private boolean whole = true;
+
+    Layers(ReadContext context) {
+        this.context = context;
+    }
+
+    /** Throws a {@link KhaException} if the file cannot be read. */
+    void add(Path file) {
+        var real = real(file);
+        if (ended.contains(real)) {
+            return;
+        }
+        var given = GivenFile.read(file, LARGEST);
+        if (!given.trouble().isEmpty()) {
+            throw new KhaException("the definition cannot be read: " + given.trouble());
+        }
+        var garbled = GivenText.trouble(given.bytes());
+        if (garbled.isPresent()) {
+            throw new KhaException(file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
+        }
+        if (!begun.add(real)) {
+            throw new KhaException(file + " would extend itself");
+        }
+        if (begun.size() > MOST) {
+            throw new KhaException("a definition can have at most " + MOST + " files");
+        }
+        add(new Layer(file), GivenText.of(given.bytes()));
+        ended.add(real);
+    }
+
+    void add(Layer layer, String text) {
+        context.begin(layer);
+        boolean outputs = TerraformOutput.is(text);
+        var document = (outputs ? TerraformOutput.settings(text, context) : Optional.of(text))
+                .flatMap(settings -> YamlReader.read(settings, context));
+        whole &= document.isPresent();
+        document.ifPresent(fields -> {
+            Optional.ofNullable(fields.fields().remove(EXTENDS))
+                    .map(bases -> bases instanceof Value.Items list ? list.items() : List.of(bases))
+                    .ifPresent(bases -> bases.forEach(this::extend));
+            documents.add(fields);
+        });
+        if (!outputs && Files.isRegularFile(layer.file())) { // a pipe has no folder
+            context.top = layer;
+        }
+    }
+
+    private void extend(Value base) {
+        var file = Scalars.PATH.read(base, "extends: base.yaml", context);
+        whole &= file.isPresent();
+        try {
+            file.ifPresent(this::add);
+        } catch (KhaException e) {
+            whole = false;
+            context.error(base.position(), EXTENDS, String.valueOf(e.getMessage()), "correct the path or that file");
+        }
+    }
+
+    private static Path real(Path file) {
+        try {
+            return file.toRealPath();
+        } catch (IOException e) {
+            return file; // a pipe, or reading it will tell
+        }
+    }
+
+    /** Returns all documents as one; empty if any could not be read. */
+    Optional<Value.Fields> merged() {
+        if (!whole || documents.size() == 1) {
+            return documents.stream().findFirst().filter(only -> whole);
+        }
+        var merged = Overlay.of(documents, context);
+        new LayerMistakes(documents, context).check(merged);
+        return Optional.of(merged);
+    }
+}

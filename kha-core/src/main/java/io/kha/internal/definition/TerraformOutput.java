@@ -1,0 +1,53 @@
+package io.kha.internal.definition;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Takes the output named kha from what {@code output -json} of Terraform or OpenTofu prints. The others may be secret. */
+final class TerraformOutput {
+    private static final Pattern START =
+            Pattern.compile("\\s*\\{\\s*\"(?!x-)[^\"]+\"\\s*:\\s*\\{\\s*\"(sensitive|deprecated)\"\\s*:");
+
+    private TerraformOutput() {}
+
+    static boolean is(String text) {
+        return START.matcher(text).lookingAt();
+    }
+
+    /** Returns that output's value alone, at its line and column. */
+    static Optional<String> settings(String text, ReadContext context) {
+        Optional<String> settings = Optional.empty();
+        try (var json = new JsonFactory().createParser(text.toCharArray())) {
+            for (var token = json.nextToken(); token != null; token = json.nextToken()) {
+                var path = json.getParsingContext().pathAsPointer().toString();
+                if (token == JsonToken.VALUE_TRUE && path.equals("/kha/sensitive")) {
+                    return refused(
+                            "the output \"kha\" is sensitive, but plans show hosts and settings",
+                            "take the secrets out of it, and remove sensitive = true",
+                            context);
+                }
+                if (token == JsonToken.START_OBJECT && path.equals("/kha/value")) {
+                    var start = json.currentTokenLocation();
+                    var end = json.skipChildren().currentLocation();
+                    settings = Optional.of("\n".repeat(start.getLineNr() - 1)
+                            + " ".repeat(start.getColumnNr() - 1)
+                            + text.substring((int) start.getCharOffset(), (int) end.getCharOffset()));
+                }
+            }
+        } catch (IOException e) { // its message quotes the text
+            return refused("the outputs are cut off, or are not JSON", "write them again with output -json", context);
+        }
+        return settings.or(() -> refused(
+                "there is no output \"kha\" whose value is an object",
+                "add output \"kha\" { value = { masters = [...], workers = [...] } }, and apply it",
+                context));
+    }
+
+    private static Optional<String> refused(String what, String remedy, ReadContext context) {
+        context.error(new Position(1, 1), "", what, remedy);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,2 @@
+extends: [base.yaml, outputs.json]
+name: prod
