@@ -33,8 +33,17 @@ final class BackupCommand extends ClusterCommand {
             description = "Read this member's disk, for when etcd's quorum is lost for good.")
     private @Nullable String survivor;
 
+    @Option(
+            names = "--snapshot",
+            paramLabel = "HOST:NAME",
+            description = "Copy this snapshot, which kha snapshots lists. A reset deletes those on the hosts.")
+    private @Nullable String snapshot;
+
     @Override
     void checkOptions() {
+        if (snapshot != null && survivor != null) {
+            throw new KhaException("a backup has one source: give either --snapshot or --survivor");
+        }
         if (BackupKey.isStream(target) && json) {
             throw new KhaException("the backup and --json cannot share standard output: name a file, or drop --json");
         }
@@ -53,7 +62,9 @@ final class BackupCommand extends ClusterCommand {
     @Override
     int run(Kha kha, Cluster cluster) throws IOException {
         var backup = key.to(target, terminal());
-        long size = survivor == null ? kha.backup(cluster, backup) : kha.backup(cluster, backup, survivor);
+        long size = snapshot != null
+                ? kha.copy(cluster, Snapshots.named(snapshot, kha, cluster), backup)
+                : survivor == null ? kha.backup(cluster, backup) : kha.backup(cluster, backup, survivor);
         if (backup.output().isPresent()) {
             terminal().err().println("Checked the backup, and wrote it to standard output.");
             return Main.DONE;

@@ -339,6 +339,10 @@ class MainTest {
         kha(1, "restore ./backup --encryption-key ./key --yes").says("--confirm prod");
         kha(0, "restore ./backup --encryption-key ./key", "prod\n");
         var kept = kha(0, "snapshots --json").json().at("/0/name").asText();
+        kha(1, "backup ./copy --survivor 10.0.0.11 --snapshot " + kept).says("one source");
+        kha(1, "backup ./copy --snapshot m:none").says("kha snapshots");
+        kha(0, "backup ./copy --snapshot " + kept);
+        kha(1, "restore ./copy").says("Type the cluster's name");
         kha(1, "restore --snapshot " + kept, "yes\n").says("Type the cluster's name");
         kha(1, "restore --undo").says("Type the cluster's name");
         kha(1, "rotate trust-both front-proxy-ca").says("rotation", "--yes");
