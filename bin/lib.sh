@@ -73,6 +73,16 @@ build_commit() { # COMMIT
   echo "$old/kha-examples/target/classes:$(cat "$old/kha-examples/target/classpath")"
 }
 
+# Makes a local Maven repository of links to what the usual one has of others.
+repository_without_kha() { # FOLDER
+  local repository=$1 usual=$HOME/.m2/repository
+  rm -rf "$repository"
+  mkdir -p "$usual"
+  cp -al "$usual" "$repository" 2>/dev/null || { rm -rf "$repository"; cp -a "$usual" "$repository"; } # another disk takes no links
+  rm -rf "$repository/io/kha"
+  find "$repository" \( -name _remote.repositories -o -name resolver-status.properties \) -delete # Maven writes into these
+}
+
 changed() { # main|tests
   local sources=("$root"/{LICENSE,pom.xml} "$root"/kha-*/pom.xml "$root"/kha-*/src/main)
   [ "$1" = main ] || sources+=("$root"/kha-*/src/test)

@@ -71,4 +71,31 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- For bin/release: the list of what is in kha.jar, and each library's own jar, which has its licence. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version>
+            <executions><execution><phase>package</phase><goals><goal>makeBom</goal></goals></execution></executions>
+            <configuration>
+              <projectType>application</projectType>
+              <outputFormat>json</outputFormat>
+              <includeLicenseText>true</includeLicenseText>
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <skipNotDeployed>false</skipNotDeployed>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions><execution><phase>package</phase><goals><goal>copy-dependencies</goal></goals></execution></executions>
+            <configuration><includeScope>runtime</includeScope><excludeGroupIds>io.kha</excludeGroupIds></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
