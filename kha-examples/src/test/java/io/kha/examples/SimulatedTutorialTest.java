@@ -59,7 +59,7 @@ class SimulatedTutorialTest {
         }
     }
 
-    private static Tutorial.Type withoutMachines(Tutorial.Type type) {
+    static Tutorial.Type withoutMachines(Tutorial.Type type) {
         if (type.command().equals("kubectl get nodes")) {
             return new Tutorial.Type(
                     "kha status",
