@@ -1,6 +1,5 @@
 package io.kha.examples;
 
-// tag::test[]
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,4 +40,3 @@ class GrowTest {
         }
     }
 }
-// end::test[]

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters that a released kha made are taken by this one: nothing is to be done on them, or what CHANGELOG.md names. */
+/** Clusters that a released kha made are taken by this one: nothing is to be done on them, or what newer-kha.md names. */
 class ReleasedHostsTest {
     /** What is other now on clusters of the first release. */
     private static final Set<String> CHANGES = Set.of(
