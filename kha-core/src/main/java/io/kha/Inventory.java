@@ -1,7 +1,11 @@
 package io.kha;
 
+import io.kha.internal.ansible.InventoryContent;
 import io.kha.internal.ansible.InventoryHost;
 import io.kha.internal.ansible.InventoryRoles;
+import io.kha.internal.ansible.Kubespray;
+import io.kha.internal.ansible.Role;
+import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,16 +30,34 @@ import java.util.TreeSet;
 public final class Inventory {
     private final InventoryRoles roles;
     private final Map<Host, InventoryHost> hosts = new LinkedHashMap<>();
+    private final List<Problem> ofFiles;
     private final List<Problem> warnings;
+    private final Wording wording;
 
-    private Inventory(InventoryRoles roles, List<Problem> warnings) {
+    private Inventory(InventoryRoles roles, List<Problem> ofFiles, Wording wording) {
         this.roles = roles;
-        this.warnings = List.copyOf(warnings);
-        roles.groups().getOrDefault("all", List.of()).forEach(each -> hosts.put(each.host(), each));
+        this.ofFiles = ofFiles;
+        this.wording = wording;
+        warnings = Lists.concat(ofFiles, roles.problems(wording));
+        InvalidClusterException.throwIfInvalid("the inventory", warnings);
+        roles.content().hosts().forEach(each -> hosts.put(each.host(), each));
     }
 
     /**
-     * Reads a file in INI or YAML, and the folders {@code group_vars} and {@code host_vars} beside it.
+     * A definition that was made of an inventory.
+     *
+     * @param summary lines for people: which group gave which role, and which variables were taken
+     * @param warnings what was guessed or left out
+     */
+    public record Conversion(Cluster cluster, String summary, List<Problem> warnings) {
+        /** Copies the list. */
+        public Conversion {
+            warnings = List.copyOf(warnings);
+        }
+    }
+
+    /**
+     * Reads a file in INI or YAML, or a folder of such files, and the folders {@code group_vars} and {@code host_vars} beside them.
      *
      * @throws InvalidClusterException if the files cannot be read or have errors; the exception lists all of them
      */
@@ -46,9 +68,50 @@ public final class Inventory {
     /** The same, with the remedies of its problems in this wording. */
     public static Inventory read(Path file, Wording wording) {
         var problems = new ArrayList<Problem>();
-        var roles = InventoryRoles.read(Objects.requireNonNull(file, "file"), problems, wording);
-        InvalidClusterException.throwIfInvalid("the inventory", problems);
-        return new Inventory(roles, problems);
+        var content = InventoryContent.read(Objects.requireNonNull(file, "file"), problems);
+        return new Inventory(new InventoryRoles(content, Map.of()), problems, wording);
+    }
+
+    /**
+     * Takes the masters from these groups, instead of guessing by the groups' names.
+     *
+     * @throws InvalidClusterException if one of them has no host
+     */
+    public Inventory mastersFrom(String... groups) {
+        return new Inventory(roles.with(Role.MASTERS, List.of(groups)), ofFiles, wording);
+    }
+
+    /** The same for the workers. */
+    public Inventory workersFrom(String... groups) {
+        return new Inventory(roles.with(Role.WORKERS, List.of(groups)), ofFiles, wording);
+    }
+
+    /** The same for etcd's members. */
+    public Inventory etcdFrom(String... groups) {
+        return new Inventory(roles.with(Role.ETCD, List.of(groups)), ofFiles, wording);
+    }
+
+    /**
+     * Makes a definition with the hosts of {@link #addTo}, and the version, subnets and network of kubespray's variables. A variable
+     * that would make it invalid is left out, with a warning.
+     *
+     * @param defaults gives all else. Its stacked etcd becomes an external one if the inventory's members are not the masters
+     * @throws InvalidClusterException if no group gives masters, or the hosts do not fit the rest
+     */
+    public Conversion convert(Cluster defaults) {
+        InvalidClusterException.throwIfInvalid("the inventory", roles.lackOfMasters(wording));
+        var etcd = hasOwnEtcd() && defaults.etcd().isStacked() ? Etcd.external() : defaults.etcd();
+        var kubespray = new Kubespray(roles);
+        var cluster = kubespray.into(
+                defaults.network(),
+                variables -> defaults.with(c -> {
+                    variables.accept(addTo(c.etcd(etcd)));
+                    c.build(wording); // reports errors in this inventory's wording
+                }));
+        return new Conversion(
+                cluster,
+                roles.summary() + kubespray.summary(),
+                Lists.concat(warnings, kubespray.warnings(), roles.content().notTaken(Kubespray.VARIABLES, wording)));
     }
 
     /**
@@ -56,12 +119,10 @@ public final class Inventory {
      * of {@link Cluster.Builder#etcd} replaces these members.
      */
     public Cluster.Builder addTo(Cluster.Builder cluster) {
-        var masters = hosts(roles.masters());
-        var etcd = hosts(roles.etcd());
-        if (!etcd.isEmpty() && !Set.copyOf(etcd).equals(Set.copyOf(masters))) {
-            cluster.etcd(cluster.draft().etcd().members(etcd));
+        if (hasOwnEtcd()) {
+            cluster.etcd(cluster.draft().etcd().members(hosts(roles.etcd())));
         }
-        return cluster.masters(masters)
+        return cluster.masters(hosts(roles.masters()))
                 .workers(hosts(roles.workers()))
                 .pools(roles.pools())
                 .mastersRunPods(roles.mastersRunPods());
@@ -78,17 +139,17 @@ public final class Inventory {
      * @throws NoSuchElementException if there is no such group; the message lists all groups
      */
     public List<Host> group(String name) {
-        var members = roles.groups().get(name);
+        var members = roles.content().groups().get(name);
         if (members == null) {
             throw new NoSuchElementException("the inventory has no group \"" + name + "\", only "
-                    + new TreeSet<>(roles.groups().keySet()));
+                    + new TreeSet<>(roles.content().groups().keySet()));
         }
         return hosts(members);
     }
 
-    /** The variables that are not taken, and the hosts that have no role. */
+    /** The variables that {@link #addTo} does not take, doubtful guesses of roles, and the hosts that have no role. */
     public List<Problem> warnings() {
-        return warnings;
+        return Lists.concat(warnings, roles.content().notTaken(List.of(), wording));
     }
 
     /** A host's {@code ansible_user}. */
@@ -114,6 +175,11 @@ public final class Inventory {
     @Override
     public String toString() {
         return "an inventory with masters " + hosts(roles.masters()) + " and workers " + hosts(roles.workers());
+    }
+
+    private boolean hasOwnEtcd() {
+        var etcd = Set.copyOf(hosts(roles.etcd()));
+        return !etcd.isEmpty() && !etcd.equals(Set.copyOf(hosts(roles.masters())));
     }
 
     private Optional<InventoryHost> said(Host host) {

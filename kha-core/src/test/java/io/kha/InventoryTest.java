@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InventoryTest {
     private static final Path INI = Path.of("src/test/resources/inventories/ini/hosts");
     private static final Path YAML = Path.of("src/test/resources/inventories/yaml/hosts");
+    private static final Path FORMS = Path.of("src/test/resources/inventories/forms/hosts.ini");
+    private static final Cluster DEFAULTS = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+            .masters("10.0.0.11")
+            .endpoint(Endpoint.nodeProxy())
+            .etcd(Etcd.stacked())
+            .network(Cni.flannel("10.244.0.0/16")));
 
     @TempDir
     private Path folder;
@@ -122,6 +130,146 @@ class InventoryTest {
         assertEquals(Optional.of("new"), inventory.user(inventory.hosts().get(0)));
     }
 
+    private Inventory read(String lines) throws IOException {
+        return Inventory.read(Files.writeString(folder.resolve("hosts"), lines.replace('~', '\n')));
+    }
+
+    private static String logins(Inventory inventory) {
+        return inventory.hosts().stream()
+                .map(host -> "%s@%s %d %s\n"
+                        .formatted(
+                                inventory.user(host).orElse(""),
+                                host.address(),
+                                host.port(),
+                                inventory.keyFile(host).orElse("-")))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void rangesCommentsPrioritiesAndSkippedFoldersAreAnsibles() {
+        var inventory = Inventory.read(FORMS);
+        assertEquals("""
+                server@10.0.0.11 2222 /keys/id
+                nobody@alone 2200 /keys/id
+                gpu@node-a 2222 /keys/id
+                server@node-b 2222 /keys/id
+                server@node-c 2222 /keys/id
+                deploy@n01 2222 /keys/id
+                deploy@n03 2222 /keys/id
+                deploy@n05 2222 /keys/id
+                deploy@z0 2222 /keys/id
+                deploy@r0-1 2201 /keys/id
+                deploy@r0-2 2201 /keys/id
+                deploy@r1-1 2201 /keys/id
+                deploy@r1-2 2201 /keys/id
+                deploy@fd00::21 2202 /keys/id
+                admin@w1 2222 /keys/id
+                deploy@w2 2222 /keys/my id
+                quoted@w3 2222 /keys/id
+                """, logins(inventory));
+        assertTrue(inventory.hosts().stream().allMatch(inventory::becomesRoot));
+    }
+
+    @Test
+    void aFolderIsOneInventory_withoutKubespraysSecrets() throws IOException {
+        var inventory = Inventory.read(Path.of("src/test/resources/inventories/folder/inventory"));
+        assertEquals("@m1 2201 -\nops@w1 22 -\n", logins(inventory));
+        assertEquals(List.of(Host.of("w1")), cluster(inventory).workers());
+        Files.writeString(Files.createDirectory(folder.resolve("credentials")).resolve("key"), "hunter2");
+        assertEquals(read("m1").hosts(), Inventory.read(folder).hosts());
+    }
+
+    @Test
+    void anyRangesAndQuotedTextsComeBack() throws IOException {
+        var random = new Random(2);
+        for (int i = 0; i < 100; i++) {
+            int first = random.nextInt(20);
+            int last = first + random.nextInt(20);
+            int step = 1 + random.nextInt(5);
+            var expected = new ArrayList<Host>();
+            for (int n = first; n <= last; n += step) {
+                expected.addAll(List.of(Host.of("n%03dx".formatted(n)), Host.of("n%03dy".formatted(n))));
+            }
+            var key = random.ints(8, 0, 9)
+                    .mapToObj(at -> "a #=\"'\\$;".substring(at, at + 1))
+                    .collect(Collectors.joining("", "/", "z"));
+            var written = i < 50 ? key.replaceAll("\\W", "\\\\$0") : '"' + key.replaceAll("[\"\\\\]", "\\\\$0") + '"';
+            var inventory =
+                    read("n[%03d:%03d:%d][x:y] ansible_private_key_file=%s # c".formatted(first, last, step, written));
+            assertEquals(expected, inventory.hosts());
+            assertEquals(Optional.of(key), inventory.keyFile(expected.get(0)));
+        }
+    }
+
+    @Test
+    void aSpecificNameWinsOverAGenericOne_whichWarns() throws IOException {
+        var made = read("[servers]~m1~w1~w2~[k8s_master]~m1~[k8s_workers]~w1~w2~[gpu_]~w1")
+                .convert(DEFAULTS);
+        assertEquals(
+                "masters from [k8s_master]: m1\nworkers from [k8s_workers]: w1, w2\netcd: no group\n", made.summary());
+        assertEquals(List.of(), made.warnings());
+        assertEquals("gpu", made.cluster().pools().get(0).name());
+        var generic = read("[servers]~db~[cp]~m1");
+        says(generic.warnings(), "guessed that the group servers has the masters", ".mastersFrom(");
+        assertEquals(List.of(), generic.mastersFrom("servers").workersFrom("cp").warnings());
+        says(read("m1~[workers:children]~wbe").warnings(), "Ansible refuses children that have no section", "wbe");
+    }
+
+    @Test
+    void groupsCanBeNamed() throws IOException {
+        var inventory = read("[cp]~m1~[a]~w1~[b]~w1~w2~[store]~e1");
+        says(
+                assertThrows(InvalidClusterException.class, () -> inventory.convert(DEFAULTS)),
+                "has the masters: all, a, b, cp");
+        says(assertThrows(InvalidClusterException.class, () -> inventory.workersFrom("c")), "\"c\"", "a, b, cp");
+        var cluster = inventory
+                .mastersFrom("cp")
+                .workersFrom("a", "b")
+                .etcdFrom("store")
+                .convert(DEFAULTS)
+                .cluster();
+        assertEquals(List.of(Host.of("w1"), Host.of("w2")), cluster.workers());
+        assertEquals(List.of(Host.of("e1")), cluster.etcdMembers());
+    }
+
+    @Test
+    void kubespraysVariablesAreConverted_butNotAdded() throws IOException {
+        var inventory = read(
+                "[masters]~10.244.0.1~[all:vars]~kube_version=v1.34.3~kube_network_plugin=cilium~cilium_version=v1.19.6"
+                        + "~kube_pods_subnet=10.233.64.0/18~kube_service_addresses=10.233.0.0/18~kube_network_node_prefix=25");
+        var made = inventory.convert(DEFAULTS);
+        assertEquals(Version.parse("1.34.3"), made.cluster().kubernetes());
+        assertEquals(
+                Cni.cilium("10.233.64.0/18", "1.19.6").nodePrefix(25),
+                made.cluster().network());
+        assertEquals("10.233.0.0/18", made.cluster().serviceSubnet());
+        assertEquals(Etcd.stacked(), made.cluster().etcd());
+        assertEquals(List.of(), made.warnings());
+        says(made.summary(), "kube_version: v1.34.3");
+        assertEquals(
+                DEFAULTS.kubernetes(),
+                DEFAULTS.with(c -> inventory.addTo(c).masters("10.0.0.1")).kubernetes());
+        says(inventory.warnings(), "kube_version");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kube_version=latest~kube_pods_subnet=wide | kube_version "latest" is not taken
+            kube_version={{ hunter2 }} | kube_version is not taken
+            kube_network_plugin=weave | "weave" is not taken: kha has no network
+            kube_network_plugin=calico~calico_version=v3.20.0 | calico_version "v3.20.0" is not taken
+            kube_network_plugin=calico | kha chose release
+            kube_network_node_prefix=99 | kube_network_node_prefix "99" is not taken
+            ipv6_stack=true | add dualStack
+            kube_version=1.34.3~[workers]~w1 kube_version=1.33.4 | the nodes have different values
+            """)
+    void aVariableThatDoesNotFitIsNamed_andTheOthersAreTaken(String lines, String words) throws IOException {
+        var made = read("[masters]~m1~[all:vars]~kube_service_addresses=10.233.0.0/18~" + lines)
+                .convert(DEFAULTS);
+        says(made.warnings(), words);
+        assertEquals("10.233.0.0/18", made.cluster().serviceSubnet());
+    }
+
     @Test
     void aWrongFileGetsItsOwnRemedy() throws IOException {
         says(assertThrows(InvalidClusterException.class, () -> Inventory.read(folder)), "a folder", "inventory.ini");
@@ -132,7 +280,12 @@ class InventoryTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             [masters]~m1 ansible_password=my hunter2~m[a:c] | line 2: a host and its variables
-            [masters]~m[a:c] | one range of numbers
+            [masters]~m[a:3] | ranges such as node[01:10]
+            [masters]~m[1:3:0] | ranges such as node[01:10]
+            [masters]~m[c:a] | ends before it begins
+            [masters]~root:hunter2@m1 | is not a name or an address
+            masters:~  hosts:~    m1: ansible_password=hunter2 | the variables of "m1" are not a mapping
+            masters:~  hosts:~    m1: [a: hunter2] | the variables of "m1" are not a mapping
             [masters]~ansible_password=hunter2 | is not a name or an address
             [masters:var]~a=hunter2 | line 2: a section
             [a:children]~b~[b:children]~a | contain each other: a, b
@@ -152,8 +305,9 @@ class InventoryTest {
     void aDamagedFileIsReadOrRefused() throws IOException {
         var random = new Random(1);
         int refused = 0;
-        for (int i = 0; i < 400; i++) {
-            var text = new StringBuilder(Files.readString(i % 2 == 0 ? INI : YAML));
+        for (int i = 0; i < 600; i++) {
+            var text =
+                    new StringBuilder(Files.readString(List.of(INI, YAML, FORMS).get(i % 3)));
             text.setCharAt(random.nextInt(text.length()), "[]:='\"# \n{-*&$\\".charAt(random.nextInt(15)));
             try {
                 assertFalse(Inventory.read(Files.writeString(folder.resolve("hosts"), text))
@@ -163,6 +317,6 @@ class InventoryTest {
                 refused++;
             }
         }
-        assertTrue(refused > 0 && refused < 400);
+        assertTrue(refused > 0 && refused < 600);
     }
 }

@@ -1,7 +1,6 @@
 package io.kha.cli;
 
 import io.kha.Definition;
-import io.kha.Etcd;
 import io.kha.Inventory;
 import io.kha.KhaException;
 import io.kha.Wording;
@@ -18,13 +17,40 @@ import picocli.CommandLine.Option;
 @Command(
         name = "init",
         description = "Writes a definition to begin with.",
-        footer = {"%nExamples:", "  kha init", "  kha init --inventory inventory/prod/hosts.yaml"})
+        footer = {
+            "%nExamples:",
+            "  kha init",
+            "  kha init --inventory inventory/prod/hosts.yaml",
+            "  kha init --inventory hosts.ini --masters cp --workers web,gpu"
+        })
 final class Init extends Subcommand {
     @Option(
             names = "--inventory",
             paramLabel = "FILE",
-            description = "Take hosts and pools from this inventory of Ansible or kubespray.")
+            description =
+                    "Take hosts, pools, and kubespray's version and networks from this inventory of Ansible, a file or a folder.")
     private @Nullable Path inventory;
+
+    @Option(
+            names = "--masters",
+            paramLabel = "GROUP",
+            split = ",",
+            description = "The inventory's groups of masters. Default: guessed by their names.")
+    private String @Nullable [] masters;
+
+    @Option(
+            names = "--workers",
+            paramLabel = "GROUP",
+            split = ",",
+            description = "The inventory's groups of workers. Default: guessed by their names.")
+    private String @Nullable [] workers;
+
+    @Option(
+            names = "--etcd",
+            paramLabel = "GROUP",
+            split = ",",
+            description = "The inventory's groups of etcd's members. Default: etcd.")
+    private String @Nullable [] etcd;
 
     @Override
     public Integer call() throws IOException {
@@ -35,14 +61,17 @@ final class Init extends Subcommand {
         var text = resource("cluster.yaml");
         if (inventory != null) {
             var found = Inventory.read(inventory, Wording.COMMAND);
-            found.warnings()
+            found = masters == null ? found : found.mastersFrom(masters);
+            found = workers == null ? found : found.workersFrom(workers);
+            found = etcd == null ? found : found.etcdFrom(etcd);
+            var made = found.convert(Definition.parse(text));
+            made.warnings()
                     .forEach(warning -> terminal().err().println(terminal().shown(warning)));
-            // A parsed text has Java's wording, so the inner build is what reports errors with a file's keys.
-            var cluster = Definition.parse(text)
-                    .with(c -> found.addTo(c.etcd(Etcd.external())).build(Wording.COMMAND));
-            var onMasters = cluster.etcd().members().isEmpty();
-            text = resource("from-inventory.yaml")
-                    + Definition.toYaml(onMasters ? cluster.with(c -> c.etcd(Etcd.stacked())) : cluster);
+            terminal().out().print(made.summary());
+            text = resource("from-inventory.yaml") + Definition.toYaml(made.cluster());
+        } else if (masters != null || workers != null || etcd != null) {
+            throw new KhaException(
+                    "--masters, --workers and --etcd name groups of an inventory: give it with --inventory");
         }
         Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         terminal()
@@ -50,7 +79,8 @@ final class Init extends Subcommand {
                 .println("Wrote " + file
                         + (inventory == null
                                 ? ". Put your hosts and networks into it, then run kha plan.\nTo try it as it is, run kha apply --simulated."
-                                : ". Check its name, version and network, then run kha plan --inventory " + inventory));
+                                : ". Check its name, roles, version and network, then run kha plan --inventory "
+                                        + inventory));
         return Main.DONE;
     }
 

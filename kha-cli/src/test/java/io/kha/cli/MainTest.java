@@ -549,6 +549,17 @@ class MainTest {
     }
 
     @Test
+    void anInventorysGroupsAreNamedByOptions() throws IOException {
+        Files.writeString(folder.resolve("hosts.ini"), "[cp]\nm1 kube_version=v1.34.3\n[a]\nw1\n[b]\nw2\n");
+        kha(1, "init --masters cp").says("give it with --inventory");
+        kha(1, "init --inventory ./hosts.ini").says("--masters GROUP");
+        kha(0, "init --inventory ./hosts.ini --masters cp --workers a,b --etcd cp")
+                .says("masters from [cp]: m1", "workers from [a, b]: w1, w2", "etcd from [cp]: m1");
+        assertEquals(
+                34, Definition.read(folder.resolve("cluster.yaml")).kubernetes().minor());
+    }
+
+    @Test
     void anInventoryThatDoesNotFitTheFirstDefinitionNamesKeys() throws IOException {
         Files.writeString(
                 folder.resolve("hosts.ini"), "[kube_control_plane]\n10.0.0.1\n[kube_node]\nw[1:300].example.org\n");

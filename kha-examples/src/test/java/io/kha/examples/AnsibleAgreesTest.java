@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * kha finds the hosts and logins in an inventory that {@code ansible-inventory} finds, or names what it does not take. {@code KHA_INVENTORIES}
- * may name a folder with further inventories, whose names begin with {@code hosts} or {@code inventory}.
+ * may name a folder with further inventories, files or folders, whose names begin with {@code hosts} or {@code inventory}.
  */
 @Tag("proof")
 class AnsibleAgreesTest {
@@ -36,8 +36,7 @@ class AnsibleAgreesTest {
                 .filter(Objects::nonNull)
                 .toList()) {
             try (var files = Files.walk(Path.of(folder))) {
-                files.filter(file -> Files.isRegularFile(file)
-                                && file.getFileName().toString().matches("(hosts|inventory).*"))
+                files.filter(file -> file.getFileName().toString().matches("(hosts|inventory).*"))
                         .sorted()
                         .forEach(found::add);
             }
@@ -59,7 +58,7 @@ class AnsibleAgreesTest {
         assertTrue(judge.has("all"));
         judge.properties().stream()
                 .map(Map.Entry::getKey)
-                .filter(group -> !group.matches("_meta|ungrouped"))
+                .filter(group -> !group.equals("_meta"))
                 .forEach(group -> {
                     var expected = new TreeSet<String>();
                     members(judge, group)
@@ -92,11 +91,18 @@ class AnsibleAgreesTest {
     }
 
     private static String login(String name, JsonNode variables, Inventory inventory) {
-        var address = value(variables, inventory, name, "ansible_ssh_host", "ansible_host")
+        var target = value(variables, inventory, name, "ansible_ssh_host", "ansible_host")
                 .toLowerCase(Locale.ROOT);
+        int at = target.indexOf('@'); // which ssh reads
+        var address = target.substring(at + 1);
         return "%s@%s:%s with %s is %s"
                 .formatted(
-                        value(variables, inventory, "", "ansible_ssh_user", "ansible_user"),
+                        value(
+                                variables,
+                                inventory,
+                                target.substring(0, Math.max(at, 0)),
+                                "ansible_ssh_user",
+                                "ansible_user"),
                         address,
                         value(variables, inventory, "22", "ansible_ssh_port", "ansible_port"),
                         value(variables, inventory, "", "ansible_ssh_private_key_file", "ansible_private_key_file"),

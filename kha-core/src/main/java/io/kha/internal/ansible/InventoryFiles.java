@@ -1,16 +1,13 @@
 package io.kha.internal.ansible;
 
 import io.kha.Problem;
-import io.kha.internal.definition.HostRange;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -18,68 +15,122 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads an inventory's file, INI or YAML, and the folders group_vars and host_vars beside it. No problem repeats a variable's value. */
+/** Reads an inventory's files, INI or YAML, and the folders group_vars and host_vars beside them. No problem repeats a variable's value. */
 final class InventoryFiles {
     private static final Pattern SECTION = Pattern.compile("\\[([^:\\]\\s]+)(?::(\\w+))?]\\s*(?:[#;].*)?");
-    private static final Pattern WITH_PORT = Pattern.compile("((?:[^:\\[]|\\[[^]]*])++):(\\d+)");
-    private static final Pattern WORD = Pattern.compile("\\G\\s*+((?:[^\\s\"'#]++|\"[^\"]*+\"|'[^']*+')++)");
-    private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
+
+    /** What Ansible passes over in an inventory's folder, and what else kubespray keeps there, some of it secret. */
+    private static final Pattern NO_INVENTORY =
+            Pattern.compile("group_vars|host_vars|vars_plugins|artifacts|credentials|patches"
+                    + "|.*\\.(pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry|creds|gpg)");
+
+    private static final Set<String> KEYS = Set.of("hosts", "children", "vars");
+    private static final String NAME_THE_FILE =
+            "name the file that lists the hosts, such as inventory.ini or hosts.yaml";
 
     private final Groups groups = new Groups();
+    private final Limits limits = groups.limits;
     private final List<Problem> problems;
-    private final Path file;
+
+    /** The one that is being read. */
+    private Path file;
 
     private InventoryFiles(Path file, List<Problem> problems) {
         this.file = file;
         this.problems = problems;
     }
 
-    static Groups read(Path file, List<Problem> problems) {
-        var files = new InventoryFiles(file, problems);
-        files.text(file).ifPresent(files::inventory);
-        // kubespray makes this group itself, and keeps most variables in its folder.
-        Stream.of("kube_control_plane", "kube_node")
-                .filter(files.groups.groups::containsKey)
-                .toList()
-                .forEach(role -> files.groups.group("k8s_cluster").children.add(role));
-        files.groups.groups.forEach((name, group) -> files.beside("group_vars", name, group.beside));
-        files.groups.hosts.forEach((name, host) -> files.beside("host_vars", name, host.beside));
+    static Groups read(Path source, List<Problem> problems) {
+        var files = new InventoryFiles(source, problems);
+        try {
+            files.all(source);
+        } catch (Limits.Exceeded e) {
+            throw files.file.equals(source)
+                    ? e
+                    : new Limits.Exceeded(e.getMessage() + "; kha stopped at " + files.file);
+        }
         return files.groups;
     }
 
+    private void all(Path source) {
+        boolean folder = Files.isDirectory(source);
+        each(source, path -> !NO_INVENTORY.matcher(name(path)).matches(), () -> text(true)
+                .ifPresent(this::inventory));
+        if (folder && groups.hosts.isEmpty()) {
+            error(source, "this is a folder in which kha finds no host", NAME_THE_FILE);
+        }
+        groups.settleUngrouped();
+        // kubespray makes this group itself, and keeps most variables in its folder.
+        Stream.of("kube_control_plane", "kube_node")
+                .filter(groups.groups::containsKey)
+                .toList()
+                .forEach(role -> groups.group("k8s_cluster").children.add(role));
+        var ofGroups = folder ? source.resolve("group_vars") : source.resolveSibling("group_vars");
+        groups.groups.forEach((name, group) -> beside(ofGroups, name, group.beside));
+        groups.hosts.forEach((name, host) -> beside(ofGroups.resolveSibling("host_vars"), name, host.beside));
+    }
+
+    /** Reads a file, or those in and below a folder in the order of their names, without hidden ones and editors' copies. */
+    private void each(Path place, Predicate<Path> wanted, Runnable read) {
+        file = place;
+        limits.files.add(1);
+        if (!Files.isDirectory(place)) {
+            read.run();
+            return;
+        }
+        try (var paths = Files.list(place)) {
+            paths.filter(path -> !name(path).startsWith(".") && !name(path).endsWith("~"))
+                    .filter(wanted.and(path -> Files.isRegularFile(path) || Files.isDirectory(path)))
+                    .sorted()
+                    .forEach(path -> each(path, wanted, read));
+        } catch (IOException | UncheckedIOException e) {
+            error(place, "the folder cannot be read: " + e.getMessage(), "make it readable for this user");
+        }
+    }
+
+    private static String name(Path path) {
+        return String.valueOf(path.getFileName());
+    }
+
+    private static boolean isComment(String line) {
+        return line.isEmpty() || line.startsWith("#") || line.startsWith(";");
+    }
+
     private void error(Object where, String what, String remedy) {
+        limits.errors.add(1);
         problems.add(Problem.error(where.toString(), what, remedy));
     }
 
-    private Optional<String> text(Path path) {
-        var given = GivenFile.read(path, 16 << 20);
+    private Optional<String> text(boolean listsHosts) {
+        var given = GivenFile.read(file, Limits.MOST_BYTES);
+        limits.bytes.add(given.bytes().length);
         if (!given.trouble().isEmpty()) {
             error(
-                    path,
-                    given.trouble().replace(": " + path, ""),
-                    path.equals(file)
-                            ? "name the file that lists the hosts, such as inventory.ini or hosts.yaml"
-                            : "correct that, or move the file away");
+                    file,
+                    given.trouble().replace(": " + file, ""),
+                    listsHosts ? NAME_THE_FILE : "correct that, or move the file away");
             return Optional.empty();
         }
         var garbled = GivenText.trouble(given.bytes());
         if (garbled.isPresent()) {
-            error(path, garbled.get(), GivenText.REMEDY);
+            error(file, garbled.get(), GivenText.REMEDY);
             return Optional.empty();
         }
         var text = GivenText.of(given.bytes());
-        if (text.startsWith("$ANSIBLE_VAULT") && path.equals(file)) {
-            error(path, "the inventory is encrypted", "give kha a decrypted copy");
+        if (text.startsWith("$ANSIBLE_VAULT") && listsHosts) {
+            error(file, "the inventory is encrypted", "give kha a decrypted copy");
             return Optional.empty();
         }
         if (text.startsWith("$ANSIBLE_VAULT")) {
             problems.add(Problem.warning(
-                    path.toString(),
+                    file.toString(),
                     "the file is encrypted, so its variables are not taken",
                     "give kha a decrypted copy if they name hosts or logins"));
             return Optional.empty();
@@ -87,15 +138,15 @@ final class InventoryFiles {
         return Optional.of(text);
     }
 
-    private Map<String, Node> yaml(Path path, String text) {
+    private Map<String, Node> yaml(String text) {
         try {
-            var root = Nodes.parse(text);
-            if (!(root instanceof MappingNode) && !Nodes.isEmpty(root)) {
-                error(path, "the file is not a mapping of YAML", "write name: value on each line");
+            var root = Nodes.parse(text, limits);
+            if (!isMapping(root)) {
+                error(file, "the file is not a mapping of YAML", "write name: value on each line");
             }
-            return Nodes.fields(root);
+            return Nodes.fields(root, limits);
         } catch (IllegalArgumentException e) {
-            error(path, String.valueOf(e.getMessage()), "correct the file");
+            error(file, String.valueOf(e.getMessage()), "correct the file");
             return Map.of();
         }
     }
@@ -103,7 +154,7 @@ final class InventoryFiles {
     private void inventory(String text) {
         var first = text.lines()
                 .map(String::strip)
-                .filter(line -> !line.matches("|[#;].*"))
+                .filter(line -> !isComment(line))
                 .findFirst()
                 .orElse("");
         if (text.startsWith("#!") || first.startsWith("plugin:")) {
@@ -113,7 +164,7 @@ final class InventoryFiles {
                     "save the output of ansible-inventory --list --yaml, and name that file");
         } else if (first.matches("---.*|\\{.*|\\S+:(\\s+[#&{].*)?")) {
             var read = Collections.<Node>newSetFromMap(new IdentityHashMap<>());
-            yaml(file, text).forEach((name, group) -> group(name, group, read));
+            yaml(text).forEach((name, group) -> group(name, group, read));
         } else {
             ini(text);
         }
@@ -127,12 +178,13 @@ final class InventoryFiles {
             error(where, "groups contain each other in a circle", "remove one of them from the other's children");
             return;
         }
-        if (!(node instanceof MappingNode) && !Nodes.isEmpty(node)) {
+        if (!isMapping(node)) {
             error(where, "the group is not a mapping", "write hosts, children or vars below it");
         }
-        Nodes.fields(node).forEach((key, value) -> {
-            var entries = Nodes.fields(value);
-            if (!key.matches("hosts|children|vars") || !(value instanceof MappingNode || Nodes.isEmpty(value))) {
+        Nodes.fields(node, limits).forEach((key, value) -> {
+            var single = Nodes.text(value).filter(any -> !Nodes.isEmpty(value) && !key.equals("vars"));
+            var entries = single.map(one -> Map.of(one, Nodes.scalar(""))).orElseGet(() -> Nodes.fields(value, limits));
+            if (!KEYS.contains(key) || !(isMapping(value) || single.isPresent())) {
                 error(
                         where,
                         Shown.quoted(key) + " is not hosts, children or vars with a mapping",
@@ -140,7 +192,15 @@ final class InventoryFiles {
             } else if (key.equals("vars")) {
                 group.inline.putAll(entries);
             } else if (key.equals("hosts")) {
-                entries.forEach((pattern, variables) -> hosts(where, group, pattern, Nodes.fields(variables)));
+                entries.forEach((pattern, variables) -> {
+                    if (!isMapping(variables) && !Nodes.items(variables, limits).isEmpty()) {
+                        error(
+                                where,
+                                "the variables of " + shown(pattern) + " are not a mapping",
+                                "write name: value on each line below the host");
+                    }
+                    hosts(where, group, pattern, Nodes.fields(variables, limits));
+                });
             } else {
                 group.children.addAll(entries.keySet());
                 entries.forEach((child, below) -> group(child, below, above));
@@ -149,29 +209,40 @@ final class InventoryFiles {
         above.remove(node);
     }
 
+    private static boolean isMapping(Node node) {
+        return node instanceof MappingNode || Nodes.isEmpty(node);
+    }
+
     private void ini(String text) {
-        var group = groups.group("ungrouped");
+        var group = groups.group(Groups.UNGROUPED);
+        var undefined = new TreeSet<String>();
         var kind = "hosts";
         int number = 0;
-        for (var line : text.lines().map(String::strip).toList()) {
+        for (var lines = text.lines().iterator(); lines.hasNext(); ) {
+            var line = lines.next().strip();
+            limits.entries.add(1);
             var where = file + ", line " + ++number;
             var section = SECTION.matcher(line);
-            if (line.matches("|[#;].*")) {
+            if (isComment(line)) {
                 continue;
             }
             if (section.matches()) {
                 group = groups.group(section.group(1));
                 kind = section.group(2) == null ? "hosts" : section.group(2);
+                undefined.remove(section.group(1));
             } else if (kind.equals("hosts")) {
                 hostLine(where, group, line);
             } else if (kind.equals("children")) {
-                var child = line.replaceFirst("\\s*[#;].*", "");
+                var child = line.replaceFirst("[#;].*", "").strip();
+                if (!groups.groups.containsKey(child)) {
+                    undefined.add(child);
+                }
                 group.children.add(child);
                 groups.group(child);
             } else if (kind.equals("vars") && line.contains("=")) {
-                var parts = line.split("\\s*=\\s*", 2);
-                var quoted = QUOTED.matcher(parts[1]);
-                group.inline.put(parts[0], value(quoted.matches() ? unquoted(parts[1]) : parts[1]));
+                var parts = line.split("=", 2);
+                limits.values.add(2);
+                group.inline.put(parts[0].strip(), IniLines.value(parts[1].strip(), limits));
             } else {
                 error(
                         where,
@@ -179,17 +250,18 @@ final class InventoryFiles {
                         "correct the line or its section");
             }
         }
+        if (!undefined.isEmpty()) {
+            problems.add(Problem.warning(
+                    file.toString(),
+                    "Ansible refuses children that have no section, and kha takes them as empty: "
+                            + InventoryContent.shown(undefined),
+                    "check how their names are spelled"));
+        }
     }
 
     private void hostLine(String where, Groups.Group group, String line) {
-        var words = new ArrayList<String>();
-        int end = 0;
-        for (var word = WORD.matcher(line); word.find(); end = word.end()) {
-            words.add(unquoted(word.group(1)));
-        }
-        if (words.isEmpty()
-                || !line.substring(end).matches("\\s*(#.*)?")
-                || !words.stream().skip(1).allMatch(word -> word.contains("="))) {
+        var words = IniLines.words(line, limits);
+        if (words.isEmpty() || !words.stream().skip(1).allMatch(word -> word.contains("="))) {
             error(
                     where,
                     "a host and its variables as name=value were expected",
@@ -200,65 +272,45 @@ final class InventoryFiles {
         words.stream()
                 .skip(1)
                 .map(word -> word.split("=", 2))
-                .forEach(parts -> variables.put(parts[0], value(parts[1])));
+                .forEach(parts -> variables.put(parts[0], IniLines.value(parts[1], limits)));
         hosts(where, group, words.get(0), variables);
     }
 
-    private static String unquoted(String word) {
-        return QUOTED.matcher(word).replaceAll("$1$2");
-    }
-
-    /** Ansible reads lists and mappings as Python does, which YAML reads alike. What is neither stays a text. */
-    private static Node value(String text) {
+    private void hosts(String where, Groups.Group group, String word, Map<String, Node> variables) {
         try {
-            return text.matches("(?!\\{[{%])[\\[{].*") ? Nodes.parse(text) : Nodes.scalar(text);
-        } catch (IllegalArgumentException e) {
-            return Nodes.scalar(text);
-        }
-    }
-
-    private void hosts(String where, Groups.Group group, String pattern, Map<String, Node> variables) {
-        var withPort = WITH_PORT.matcher(pattern);
-        var bare = withPort.matches() ? withPort.group(1) : pattern;
-        try {
-            for (var name : HostRange.expand(bare)) {
-                if (!name.matches("[\\w.:-]+")) {
-                    throw new IllegalArgumentException("is not a name or an address");
-                }
+            var pattern = HostPattern.of(word, limits);
+            for (var name : pattern.names()) {
+                limits.entries.add(1L + variables.size());
                 group.hosts.add(name);
-                if (withPort.matches()) {
-                    groups.host(name).inline.put("ansible_port", Nodes.scalar(withPort.group(2)));
+                if (!groups.hosts.containsKey(name)) { // Ansible ignores a port where the host is named again
+                    pattern.port().ifPresent(port -> groups.host(name).inline.put("ansible_port", Nodes.scalar(port)));
                 }
                 groups.host(name).inline.putAll(variables);
             }
         } catch (IllegalArgumentException e) {
             error(
                     where,
-                    Shown.quoted(bare.replaceFirst("=.*", "=...")) + " " + e.getMessage(),
-                    "write one host, or one range of numbers such as node[01:10]");
+                    shown(word) + " " + e.getMessage(),
+                    "write one host, or ranges such as node[01:10] or node-[a:c]");
         }
     }
 
+    private static String shown(String host) {
+        return Shown.quoted(host.replaceFirst("(?s)=.*", "=..."));
+    }
+
     /** Takes a folder of this name, or else a file. */
-    private void beside(String folder, String name, Map<String, Node> into) {
-        if (!name.matches("\\w[\\w.:-]*")) {
+    private void beside(Path folder, String name, Map<String, Node> into) {
+        if (!name.matches("\\w[\\w.:@-]*") || !Files.isDirectory(folder)) {
             return;
         }
-        var place = Stream.of("", ".yml", ".yaml", ".json")
-                .map(ending -> file.resolveSibling(folder).resolve(name + ending))
+        Stream.of("", ".yml", ".yaml", ".json")
+                .map(ending -> folder.resolve(name + ending))
                 .filter(Files::exists)
-                .findFirst();
-        if (place.isEmpty()) {
-            return;
-        }
-        try (var paths = Files.walk(place.get(), 10, FileVisitOption.FOLLOW_LINKS)) {
-            paths.filter(Files::isRegularFile)
-                    .filter(path -> path.equals(place.get())
-                            || path.getFileName().toString().matches("[^.]*[^.~]|[^.].*\\.(ya?ml|json)"))
-                    .sorted()
-                    .forEach(path -> text(path).ifPresent(text -> into.putAll(yaml(path, text))));
-        } catch (IOException | UncheckedIOException e) {
-            error(place.get(), "the folder cannot be read: " + e.getMessage(), "make it readable for this user");
-        }
+                .findFirst()
+                .ifPresent(place -> each(
+                        place,
+                        path -> name(path).matches(Files.isDirectory(path) ? "[^.]*" : "[^.]*|.*\\.(ya?ml|json)"),
+                        () -> text(false).ifPresent(text -> into.putAll(yaml(text)))));
     }
 }

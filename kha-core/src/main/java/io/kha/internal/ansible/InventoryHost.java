@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
  * What kha takes of a host's variables.
  *
  * @param loginAddress where Ansible connects, if that is not the node's address
+ * @param kubespray its variables that are about the whole cluster
  * @param unreadable the variables that kha takes, but whose values it cannot read
  */
 public record InventoryHost(
@@ -28,6 +28,7 @@ public record InventoryHost(
         boolean becomesRoot,
         Map<String, String> labels,
         List<String> taints,
+        Map<String, String> kubespray,
         List<String> unreadable) {
 
     static final List<String> TAKEN = List.of(
@@ -44,10 +45,15 @@ public record InventoryHost(
             "node_labels",
             "node_taints");
 
-    static InventoryHost of(String name, Map<String, Node> variables) {
-        var values = new Values(variables, new ArrayList<>());
+    static InventoryHost of(String written, Map<String, Node> variables, Limits limits) {
+        var values = new Values(variables, new ArrayList<>(), limits);
         // Where both of Ansible's names for a setting are given, its ssh plugin takes the longer one.
-        var login = values.text("\\S+", "ansible_ssh_host", "ansible_host").orElse(name);
+        var target = values.text("([^\\s:]+@)?[^\\s@]+", "ansible_ssh_host", "ansible_host")
+                .orElse(written);
+        // Ansible hands user@host to ssh as it is, and there a user from a variable wins.
+        int at = target.lastIndexOf('@');
+        var login = target.substring(at + 1);
+        var name = written.substring(written.indexOf('@') + 1);
         var address = values.text("\\S+", "ip").orElse(login);
         var lower = name.toLowerCase(Locale.ROOT);
         var host = Ip.address(name).isEmpty() && lower.matches("[a-z0-9][a-z0-9.-]{0,62}")
@@ -58,15 +64,17 @@ public record InventoryHost(
                         .map(Integer::valueOf)
                         .orElse(22)),
                 Optional.of(login).filter(other -> !other.equalsIgnoreCase(address)),
-                values.text("\\S+", "ansible_ssh_user", "ansible_user"),
+                values.text("\\S+", "ansible_ssh_user", "ansible_user")
+                        .or(() -> at < 0 ? Optional.empty() : Optional.of(target.substring(0, at))),
                 values.text(".+", "ansible_ssh_private_key_file", "ansible_private_key_file"),
                 values.text("\\w+", "ansible_become").filter(YesNo::isYes).isPresent(),
                 values.labels(),
                 values.taints(),
+                values.kubespray(),
                 List.copyOf(values.unreadable));
     }
 
-    private record Values(Map<String, Node> variables, List<String> unreadable) {
+    private record Values(Map<String, Node> variables, List<String> unreadable, Limits limits) {
         Optional<Node> given(String name) {
             return Optional.ofNullable(variables.get(name)).filter(node -> !Nodes.isEmpty(node));
         }
@@ -92,15 +100,24 @@ public record InventoryHost(
                 if (!(node instanceof MappingNode)) {
                     unreadable.add("node_labels");
                 }
-                Nodes.fields(node).forEach((key, value) -> text(".*", "node_labels", value)
+                Nodes.fields(node, limits).forEach((key, value) -> text(".*", "node_labels", value)
                         .ifPresent(text -> labels.put(key, text)));
             });
             return labels;
         }
 
+        Map<String, String> kubespray() {
+            var found = new TreeMap<String, String>();
+            for (var name : Kubespray.VARIABLES) {
+                text(name.equals(Kubespray.PREFIX) ? "\\d{1,3}" : "\\S+", name)
+                        .ifPresent(text -> found.put(name, text));
+            }
+            return found;
+        }
+
         List<String> taints() {
             return given("node_taints").stream()
-                    .flatMap(node -> node instanceof SequenceNode list ? list.getValue().stream() : Stream.of(node))
+                    .flatMap(node -> Nodes.items(node, limits).stream())
                     .flatMap(node -> text("\\S+:\\w+", "node_taints", node).stream())
                     .toList();
         }

@@ -1,169 +1,150 @@
 package io.kha.internal.ansible;
 
+import static io.kha.internal.ansible.InventoryContent.shown;
+
 import io.kha.Pool;
 import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The hosts of an inventory in the roles that its groups give them.
  *
- * @param workers without the masters
- * @param groups every group with its hosts
+ * @param named the groups of the roles that are not guessed
  */
-public record InventoryRoles(
-        Map<String, List<InventoryHost>> groups,
-        List<InventoryHost> masters,
-        List<InventoryHost> workers,
-        List<InventoryHost> etcd,
-        boolean mastersRunPods,
-        List<Pool> pools) {
+public record InventoryRoles(InventoryContent content, Map<Role, List<String>> named) {
+    private static final int LONGEST_NAME = 63;
 
-    /** The names of kubespray, today's and earlier ones, come first. */
-    private static final List<String> MASTERS = List.of(
-            "kube_control_plane",
-            "kube-master",
-            "kube_master",
-            "control_plane",
-            "controlplane",
-            "master_nodes",
-            "masters",
-            "master",
-            "servers",
-            "server");
+    public InventoryRoles with(Role role, List<String> groups) {
+        var all = new TreeMap<>(named);
+        all.put(role, groups);
+        return new InventoryRoles(content, all);
+    }
 
-    private static final List<String> WORKERS = List.of(
-            "kube_node",
-            "kube-node",
-            "kube_nodes",
-            "kube_workers",
-            "worker_nodes",
-            "workers",
-            "worker",
-            "agents",
-            "agent",
-            "nodes",
-            "node");
-    private static final int MOST_SHOWN = 20;
+    public List<InventoryHost> masters() {
+        return hosts(Role.MASTERS);
+    }
 
-    /** Reads an inventory, and adds what is wrong with it or not taken to the problems. */
-    public static InventoryRoles read(Path file, List<Problem> problems, Wording wording) {
-        var read = InventoryFiles.read(file, problems);
-        var where = file.toString();
-        if (!read.circles().isEmpty()) {
-            problems.add(Problem.error(
-                    where,
-                    "these groups contain each other: " + shown(read.circles()),
-                    "remove one of them from the other's children"));
-            return new InventoryRoles(Map.of(), List.of(), List.of(), List.of(), false, List.of());
-        }
-        var hosts = new LinkedHashMap<String, InventoryHost>();
-        var others = new TreeSet<String>();
-        read.variables().forEach((name, variables) -> {
-            hosts.put(name, InventoryHost.of(name, variables));
-            others.addAll(variables.keySet());
-        });
-        var groups = new LinkedHashMap<String, List<InventoryHost>>();
-        read.ranked()
-                .forEach(name -> groups.put(
-                        name,
-                        read.members(List.of(name)).stream().map(hosts::get).toList()));
-        var masters = first(groups, MASTERS);
-        var nodes = first(groups, WORKERS);
-        var workers = nodes.stream().filter(host -> !masters.contains(host)).toList();
-        var roles = new InventoryRoles(
-                groups,
-                masters,
-                workers,
-                first(groups, List.of("etcd")),
-                workers.size() < nodes.size(),
-                pools(groups, masters, workers));
-        roles.check(where, problems);
-        var empty = groups.keySet().stream()
-                .filter(name -> groups.getOrDefault(name, List.of()).isEmpty()
-                        && !read.group(name).inline.isEmpty())
+    /** Without the masters. */
+    public List<InventoryHost> workers() {
+        var masters = setOf(masters());
+        return hosts(Role.WORKERS).stream()
+                .filter(host -> !masters.contains(host))
                 .toList();
-        if (!empty.isEmpty()) {
+    }
+
+    public List<InventoryHost> etcd() {
+        return hosts(Role.ETCD);
+    }
+
+    public boolean mastersRunPods() {
+        return workers().size() < hosts(Role.WORKERS).size();
+    }
+
+    private List<InventoryHost> hosts(Role role) {
+        return groups(role).stream()
+                .flatMap(name -> members(name).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<String> groups(Role role) {
+        // A group that was named for masters or workers is no guess for the other.
+        var free = filledGroups().stream()
+                .filter(name -> role == Role.ETCD
+                        || Stream.of(Role.MASTERS, Role.WORKERS).noneMatch(other -> named.getOrDefault(other, List.of())
+                                .contains(name)))
+                .toList();
+        return named.getOrDefault(role, role.guess(free).stream().toList());
+    }
+
+    private List<InventoryHost> members(String group) {
+        return content.groups().getOrDefault(group, List.of());
+    }
+
+    private List<String> filledGroups() {
+        return content.groups().keySet().stream()
+                .filter(name -> !members(name).isEmpty())
+                .toList();
+    }
+
+    /** A line for each role, with its groups and their hosts. */
+    public String summary() {
+        return Stream.of(Role.values())
+                .map(role -> role
+                        + (groups(role).isEmpty()
+                                ? ": no group"
+                                : " from [" + shown(groups(role)) + "]: " + names(hosts(role)))
+                        + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Errors for named groups without hosts, and warnings of doubtful guesses and of hosts without a role. */
+    public List<Problem> problems(Wording wording) {
+        var problems = new ArrayList<Problem>();
+        for (var role : Role.values()) {
+            for (var group : groups(role)) {
+                if (members(group).isEmpty()) {
+                    problems.add(Problem.error(
+                            content.where(),
+                            "no host is in a group " + Shown.quoted(group),
+                            "take the " + role + " from one of these: " + shown(filledGroups())));
+                } else if (!named.containsKey(role) && role.isGeneric(group)) {
+                    problems.add(Problem.warning(
+                            content.where(),
+                            "kha guessed that the group " + group + " has the " + role
+                                    + ", but that name may mean any machines: " + names(members(group)),
+                            "check that, or name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)));
+                }
+            }
+        }
+        var placed = setOf(Lists.concat(masters(), workers(), etcd()));
+        var without =
+                content.hosts().stream().filter(each -> !placed.contains(each)).toList();
+        if (!without.isEmpty()) {
             problems.add(Problem.warning(
-                    where,
-                    "these groups have variables, but no host: " + shown(empty),
-                    "check how their names are spelled"));
+                    content.where(),
+                    "these hosts are in no group of masters, workers or etcd: " + names(without),
+                    "if they belong to the cluster, name their groups: " + Remedy.INVENTORY_GROUPS.in(wording)));
         }
-        others.removeAll(InventoryHost.TAKEN);
-        others.stream()
-                .collect(Collectors.groupingBy(name -> name.startsWith("ansible_"), TreeMap::new, Collectors.toList()))
-                .forEach((login, names) -> problems.add(Problem.warning(
-                        where,
-                        "kha does not take these variables: " + shown(names),
-                        login
-                                ? Remedy.PASSWORDS_AND_JUMPS.in(wording) + ", if you need them"
-                                : "put what the cluster needs of them into its definition")));
-        return roles;
+        return problems;
     }
 
-    private static List<InventoryHost> first(Map<String, List<InventoryHost>> groups, List<String> names) {
-        return names.stream()
-                .map(name -> groups.getOrDefault(name, List.of()))
-                .filter(hosts -> !hosts.isEmpty())
-                .findFirst()
-                .orElse(List.of());
-    }
-
-    private void check(String where, List<Problem> problems) {
-        var all = groups.getOrDefault(Groups.ALL, List.of());
-        var unreadable = new TreeMap<String, Set<String>>();
-        all.forEach(each -> each.unreadable().forEach(name -> unreadable
-                .computeIfAbsent(name, any -> new TreeSet<>())
-                .add(each.host().name())));
-        unreadable.forEach((name, hosts) -> problems.add(Problem.warning(
-                where,
-                name
-                        + " is not taken, because it is a template, is encrypted, or has another form than Ansible or kubespray expect, for "
-                        + shown(hosts),
-                "write the value itself")));
-        var placed = new HashSet<>(Lists.concat(masters, workers, etcd));
-        var without = all.stream()
-                .filter(each -> !placed.contains(each))
-                .map(each -> each.host().name())
-                .toList();
-        if (all.isEmpty() && problems.stream().noneMatch(problem -> problem.severity() == Problem.Severity.ERROR)) {
-            problems.add(Problem.error(where, "the inventory has no host", "name the file that lists the hosts"));
-        } else if (!without.isEmpty()) {
-            problems.add(
-                    Problem.warning(
-                            where,
-                            "these hosts are in no group of masters, workers or etcd: " + shown(without),
-                            "put them into kube_control_plane or kube_node if they belong to the cluster, or take them by group(name)"));
-        }
+    /** An error if no group gives masters. */
+    public List<Problem> lackOfMasters(Wording wording) {
+        return masters().isEmpty()
+                ? List.of(Problem.error(
+                        content.where(),
+                        "kha cannot tell which of these groups has the masters: " + shown(filledGroups()),
+                        "name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)))
+                : List.of();
     }
 
     /** Nodes of one role with the same labels and taints, and the same group within that role, are one pool. */
-    private static List<Pool> pools(
-            Map<String, List<InventoryHost>> groups, List<InventoryHost> masters, List<InventoryHost> workers) {
+    public List<Pool> pools() {
         var pools = new ArrayList<Pool>();
         var taken = new HashSet<>(Set.of("masters"));
-        for (var role : List.of(masters, workers)) {
-            var members = new HashSet<>(role);
-            var innermost = new HashMap<InventoryHost, String>();
-            groups.forEach((name, hosts) -> {
+        for (var role : List.of(masters(), workers())) {
+            var members = setOf(role);
+            var innermost = new IdentityHashMap<InventoryHost, String>();
+            content.groups().forEach((name, hosts) -> {
                 if (hosts.size() < role.size() && members.containsAll(hosts) && !name.matches("etcd|ungrouped")) {
-                    hosts.forEach(host ->
-                            innermost.put(host, name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-")));
+                    var pool = poolName(name);
+                    hosts.forEach(host -> innermost.put(host, pool));
                 }
             });
             role.stream()
@@ -190,8 +171,20 @@ public record InventoryRoles(
         return List.copyOf(pools);
     }
 
-    private static String shown(Collection<String> names) {
-        return names.stream().limit(MOST_SHOWN).map(Shown::plain).collect(Collectors.joining(", "))
-                + (names.size() > MOST_SHOWN ? " and " + (names.size() - MOST_SHOWN) + " more" : "");
+    /** A pool's name must be a label of DNS, which a group's need not. */
+    private static String poolName(String group) {
+        var name = group.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+        return name.isEmpty() || name.length() > LONGEST_NAME ? "pool" : name;
+    }
+
+    /** By identity, because a host's hash takes all its labels. */
+    private static Set<InventoryHost> setOf(List<InventoryHost> hosts) {
+        var set = Collections.<InventoryHost>newSetFromMap(new IdentityHashMap<>());
+        set.addAll(hosts);
+        return set;
+    }
+
+    private static String names(List<InventoryHost> hosts) {
+        return shown(hosts.stream().map(each -> each.host().name()).toList());
     }
 }

@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
  * spaces or {@code \n} for line ends. Programs on the hosts do not read such text.
  */
 public final class PemText {
-    private static final Pattern BLOCK =
-            Pattern.compile("[ \\t]*-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----\\s*");
+    // A run of blanks is tried only from its start, or a long one takes minutes.
+    private static final Pattern BLOCK = Pattern.compile(
+            "(?:(?<![ \\t])[ \\t]++)?-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----\\s*");
     private static final int WIDTH = 64;
 
     private PemText() {}

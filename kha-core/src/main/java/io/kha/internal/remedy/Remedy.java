@@ -143,6 +143,8 @@ public enum Remedy {
     MASTERS_RUN_PODS(".mastersRunPods(true)", "mastersRunPods: true"),
     MAX_PODS(".extraArgs(Component.KUBELET, Map.of(\"max-pods\", \"50\"))", "extraArgs: {kubelet: {max-pods: 50}}"),
     NETWORK_CHART("Cni.chart(..)", "network: {chart: ..., podSubnet: ...}"),
+    INVENTORY_GROUPS(
+            ".mastersFrom(group).workersFrom(group)", "`kha init --inventory FILE --masters GROUP --workers GROUP`"),
     NETWORK_CILIUM("Cni.cilium(..)", "network: {cilium: ..., podSubnet: ...}"),
     NETWORK_CALICO("Cni.calico(..)", "network: {calico: ..., podSubnet: ...}"),
     NGINX_CONTAINER(".nginx(n -> n.container())", "nginx: {mode: container}"),

@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.error.YAMLException;
 
@@ -32,6 +34,7 @@ public record GivenManifest(String source, String text, String trouble) {
     /** Begins the trouble of a URL that did not answer. A definition has its troubles only as texts. */
     public static final String NOT_DOWNLOADED = "cannot download ";
 
+    private static final Pattern COMMENT = Pattern.compile("\\s*+(---)?\\s*+(#.*)?");
     private static final int CONNECT = 10_000;
     private static final int READ = 30_000;
 
@@ -71,9 +74,16 @@ public record GivenManifest(String source, String text, String trouble) {
                     return new GivenManifest(source, "", trouble);
                 }
             }
+            if (manifests.stream().mapToLong(GivenManifest::size).sum() > LIMIT) {
+                return new GivenManifest(
+                        source,
+                        "",
+                        "the folder's manifests are larger than " + (LIMIT >> 20) + " MiB together: " + path);
+            }
+            var limit = YamlDocuments.commonLimit();
             for (var file : manifests) {
                 var one = read(file);
-                var trouble = one.troubleInFolder();
+                var trouble = one.troubleInFolder(limit);
                 if (!trouble.isEmpty()) {
                     return new GivenManifest(source, "", file.getFileName() + ": " + trouble);
                 }
@@ -87,19 +97,28 @@ public record GivenManifest(String source, String text, String trouble) {
                 : checked(source, text.toString());
     }
 
+    private static long size(Path file) {
+        try {
+            return Files.size(file);
+        } catch (IOException e) {
+            return 0; // reading it tells the cause
+        }
+    }
+
     /**
      * A file may have only comments there. One without any text is refused: it was probably cut off, and its objects would be deleted.
      * The objects are checked now, because a plan no longer knows which file has them.
      */
-    private String troubleInFolder() {
+    private String troubleInFolder(Consumer<Object> limit) {
         if (!trouble.isEmpty()) {
-            return !text.isBlank() && text.lines().allMatch(line -> line.matches("\\s*(---)?\\s*(#.*)?"))
-                    ? ""
-                    : trouble;
+            return !text.isBlank() && text.lines().allMatch(COMMENT.asMatchPredicate()) ? "" : trouble;
         }
         try {
-            ManifestObjects.of(text);
+            ManifestObjects.of(text).forEach(limit);
             return "";
+        } catch (UnreadableYaml e) {
+            return "with this file, the folder has more than " + YamlDocuments.MOST_VALUES + " keys and values, or "
+                    + LIMIT + " characters";
         } catch (KhaException e) {
             return String.valueOf(e.getMessage());
         }

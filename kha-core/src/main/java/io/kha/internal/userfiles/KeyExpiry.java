@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 
 /** Reads when OpenPGP public keys expire (RFC 9580). Signatures are not verified: that is the package manager's job. */
 public final class KeyExpiry {
-    private static final Pattern BLOCK = Pattern.compile("(?s)-----BEGIN PGP PUBLIC KEY BLOCK-----(.*?)-----END ");
+    private static final String END = "-----END ";
+    private static final Pattern BLOCK = Pattern.compile("(?s)-----BEGIN PGP PUBLIC KEY BLOCK-----(.*?)" + END);
     /** A line of data. Headers, the checksum and the dot for an empty line in apt's sources are not. */
     private static final Pattern DATA = Pattern.compile("[A-Za-z0-9+/]+=*");
 
@@ -55,7 +56,9 @@ public final class KeyExpiry {
     public static Optional<Instant> of(String text) {
         var certificates = new ArrayList<List<Key>>(); // each is a primary key with its subkeys
         try {
-            for (var block : BLOCK.matcher(text).results().toList()) {
+            // Each block without an end would be searched to the end of the text.
+            var ended = text.substring(0, Math.min(text.length(), text.lastIndexOf(END) + END.length()));
+            for (var block : BLOCK.matcher(ended).results().toList()) {
                 var data = block.group(1).lines().map(String::strip).filter(DATA.asMatchPredicate());
                 read(ByteBuffer.wrap(Base64.getDecoder().decode(data.collect(Collectors.joining()))), certificates);
             }

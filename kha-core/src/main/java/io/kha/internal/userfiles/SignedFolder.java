@@ -21,11 +21,13 @@ import java.util.TreeSet;
  */
 public record SignedFolder(Path path, Map<String, String> certificates, List<String> troubles) {
     public static final List<String> AUTHORITIES = List.of("cluster", "etcd", "front-proxy");
+    private static final int LIMIT = 64 << 20; // two certificates with their chains for each of 5,000 nodes
 
     /** Reads all certificates. Keys and other text in the files are left out, because plans show the rest. */
     public static SignedFolder read(Path folder) {
         var certificates = new TreeMap<String, String>();
         var troubles = new TreeSet<String>();
+        long bytes = 0;
         for (var authority : AUTHORITIES) {
             if (!Files.isDirectory(folder.resolve(authority))) {
                 continue; // the check names the missing ca.crt
@@ -33,6 +35,14 @@ public record SignedFolder(Path path, Map<String, String> certificates, List<Str
             try (var files = Files.newDirectoryStream(folder.resolve(authority), "[!.]*.crt")) {
                 for (var path : files) {
                     var file = GivenFile.read(path);
+                    bytes += file.bytes().length;
+                    if (bytes > LIMIT) {
+                        return new SignedFolder(
+                                folder,
+                                Map.of(),
+                                List.of("the certificates are larger than " + (LIMIT >> 20) + " MiB together: "
+                                        + folder));
+                    }
                     var text = PemText.of(GivenText.of(DerText.pem(file.bytes())));
                     certificates.put(
                             authority + "/" + path.getFileName(),

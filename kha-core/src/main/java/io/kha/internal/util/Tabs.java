@@ -24,11 +24,13 @@ public final class Tabs {
             return text;
         }
         try {
-            var tokens = new ScannerImpl(new YamlText(text), YamlText.unlimited());
-            while (!tokens.checkToken(Token.ID.StreamEnd)) {
-                tokens.getToken();
+            var tokens = new Tokens(text);
+            while (tokens.hasNext()) {
+                tokens.next();
             }
             return text;
+        } catch (TooLarge e) {
+            throw e;
         } catch (YAMLException e) {
             return blanked(text, blank -> blank.replace("\\'", "_'"), scalar -> true);
         }
@@ -51,11 +53,11 @@ public final class Tabs {
                 blank.setCharAt(i, ' ');
             }
         }
-        var tokens = new ScannerImpl(new YamlText(scannable.apply(blank.toString())), YamlText.unlimited());
+        var tokens = new Tokens(scannable.apply(blank.toString()));
         var result = new StringBuilder();
         int done = 0;
-        while (!tokens.checkToken(Token.ID.StreamEnd)) {
-            if (tokens.getToken() instanceof ScalarToken scalar && keeps.test(scalar)) {
+        while (tokens.hasNext()) {
+            if (tokens.next() instanceof ScalarToken scalar && keeps.test(scalar)) {
                 int start = scalar.getStartMark().getIndex();
                 int end = scalar.getEndMark().getIndex();
                 var value = text.substring(start, end).replaceFirst("^[|>].*", ""); // not the first line of a block
@@ -69,5 +71,46 @@ public final class Tabs {
             }
         }
         return result.append(blank, done, blank.length()).toString();
+    }
+
+    /** Ends where the text is certain to be refused, because it is scanned before any reader counts its values. */
+    private static final class Tokens {
+        private static final int MOST = 6 * YamlDocuments.MOST_VALUES; // a value with its tag, anchor and punctuation
+
+        private final ScannerImpl scanner;
+        private int count;
+        private int depth;
+
+        Tokens(String text) {
+            scanner = new ScannerImpl(new YamlText(text), YamlText.unlimited());
+        }
+
+        boolean hasNext() {
+            return !scanner.checkToken(Token.ID.StreamEnd);
+        }
+
+        Token next() {
+            var token = scanner.getToken();
+            depth += switch (token.getTokenId()) {
+                case FlowMappingStart, FlowSequenceStart -> 1;
+                case FlowMappingEnd, FlowSequenceEnd -> -1;
+                default -> 0;
+            };
+            if (depth > YamlDocuments.DEEPEST + 1) {
+                throw new TooLarge("values are nested more than " + YamlDocuments.DEEPEST + " levels deep");
+            }
+            if (++count > MOST) {
+                throw new TooLarge("it has more than " + YamlDocuments.MOST_VALUES + " keys and values");
+            }
+            return token;
+        }
+    }
+
+    private static final class TooLarge extends YAMLException {
+        private static final long serialVersionUID = 1L;
+
+        TooLarge(String message) {
+            super(message);
+        }
     }
 }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -33,8 +34,8 @@ import org.yaml.snakeyaml.reader.ReaderException;
  */
 public final class YamlDocuments {
     public static final int LONGEST = 32 << 20;
-    private static final int MOST_VALUES = 600_000; // with their keys; Calico's manifest has a fiftieth
-    private static final int DEEPEST = 200;
+    public static final int MOST_VALUES = 600_000; // with their keys; Calico's manifest has a fiftieth
+    static final int DEEPEST = 200;
     private static final Pattern SEPARATOR = Pattern.compile("(?md)^---[ \t\r]*(#.*)?\n");
     private static final Pattern JSON = Pattern.compile("\\s*[{\\[]");
     private static final Pattern MORE = Pattern.compile(":|---");
@@ -72,6 +73,12 @@ public final class YamlDocuments {
         return new YamlDocuments(Use.VALUES).all(text);
     }
 
+    /** Counts the values of several texts that will be joined, and throws as soon as they are too many for one. */
+    public static Consumer<Object> commonLimit() {
+        var all = new YamlDocuments(Use.ANY);
+        return value -> all.count(value, 0);
+    }
+
     /** Both programs cut a text at its separators first, and end its last line. So each part may be JSON, or have a byte-order mark. */
     private List<Object> all(String given) {
         var text = given.endsWith("\n") ? given : given + "\n";
@@ -82,7 +89,11 @@ public final class YamlDocuments {
             if (part.contains("\n%")) {
                 break;
             }
+            int before = values;
             part(part);
+            if (values == before) {
+                count("", 0); // an empty document takes time too
+            }
             linesAbove += (int) part.lines().count() + 1;
             start = separator.end();
         }

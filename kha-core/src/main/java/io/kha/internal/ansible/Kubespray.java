@@ -1,0 +1,147 @@
+package io.kha.internal.ansible;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.InvalidClusterException;
+import io.kha.Problem;
+import io.kha.internal.model.NetworkChart;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import io.kha.internal.util.YesNo;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Puts the version, subnets and network of kubespray's variables into a definition, as far as that stays valid. For one use. */
+public final class Kubespray {
+    private static final String PLUGIN = "kube_network_plugin";
+    private static final String PODS = "kube_pods_subnet";
+    private static final String SERVICES = "kube_service_addresses";
+    private static final String VERSION = "kube_version";
+    static final String PREFIX = "kube_network_node_prefix";
+    private static final List<String> DUAL_STACK = List.of("enable_dual_stack_networks", "ipv6_stack");
+
+    /** Of two that do not fit each other, the earlier one is left out. */
+    public static final List<String> VARIABLES = Lists.concat(
+            DUAL_STACK, List.of("calico_version", "cilium_version", PLUGIN, PREFIX, PODS, SERVICES, VERSION));
+
+    private final Map<String, String> taken = new LinkedHashMap<>();
+    private final List<Problem> warnings = new ArrayList<>();
+    private final String where;
+
+    public Kubespray(InventoryRoles roles) {
+        where = roles.content().where();
+        for (var name : VARIABLES) {
+            var values = Lists.concat(roles.masters(), roles.workers()).stream()
+                    .flatMap(host -> Stream.ofNullable(host.kubespray().get(name)))
+                    .distinct()
+                    .toList();
+            if (values.size() > 1) {
+                leaveOut(name, "the nodes have different values", "put the right one into the definition");
+            } else if (!DUAL_STACK.contains(name)) {
+                values.forEach(value -> taken.put(name, value));
+            } else if (values.stream().anyMatch(YesNo::isYes)) {
+                leaveOut(name, "kha takes only the first family of addresses", "add dualStack to the definition");
+            }
+        }
+        var plugin = taken.getOrDefault(PLUGIN, "none");
+        Stream.of(NetworkChart.values())
+                .filter(other -> !other.toString().equals(plugin))
+                .forEach(other -> taken.remove(other + "_version"));
+        if (!plugin.matches("flannel|calico|cilium|cni|none")) {
+            leaveOut(PLUGIN, "kha has no network of this name", "give the definition its manifest or chart");
+        }
+    }
+
+    /**
+     * Returns the definition with all variables that fit.
+     *
+     * @param network for what the variables do not say
+     * @param build makes the definition with a change
+     * @throws InvalidClusterException if leaving variables out does not help
+     */
+    public Cluster into(Cni network, Function<Consumer<Cluster.Builder>, Cluster> build) {
+        Function<Map<String, String>, Cluster> with = values -> build.apply(c -> set(c, network, values));
+        var all = Map.copyOf(taken);
+        for (var errors = without("", with).errors; !errors.isEmpty(); ) {
+            var first = errors.get(0);
+            var best = taken.keySet().stream()
+                    .map(name -> without(name, with))
+                    .filter(attempt -> !attempt.errors.contains(first))
+                    .min(Comparator.comparing(attempt -> attempt.errors.size()));
+            if (best.isEmpty()) {
+                return with.apply(all); // throws, and speaks of the user's values
+            }
+            leaveOut(best.get().without, first.what(), first.remedy());
+            errors = best.get().errors;
+        }
+        var cluster = with.apply(taken);
+        NetworkChart.named(cluster.network())
+                .filter(chart -> taken.containsKey(PLUGIN) && !taken.containsKey(chart + "_version"))
+                .ifPresent(chart -> warnings.add(Problem.warning(
+                        where,
+                        "kha chose release " + chart.example() + " of " + chart + ", with its default settings",
+                        "check that it supports Kubernetes " + cluster.kubernetes())));
+        return cluster;
+    }
+
+    public List<Problem> warnings() {
+        return warnings;
+    }
+
+    /** A line for each variable that was taken. */
+    public String summary() {
+        return taken.entrySet().stream()
+                .map(each -> each.getKey() + ": " + Shown.plain(each.getValue()) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private record Attempt(String without, List<Problem> errors) {}
+
+    private Attempt without(String name, Function<Map<String, String>, Cluster> with) {
+        var rest = new HashMap<>(taken);
+        rest.remove(name);
+        try {
+            var unused = with.apply(rest);
+            return new Attempt(name, List.of());
+        } catch (InvalidClusterException e) {
+            return new Attempt(name, e.problems());
+        }
+    }
+
+    private void leaveOut(String name, String why, String remedy) {
+        var value = taken.remove(name);
+        warnings.add(Problem.warning(
+                where, name + (value == null ? "" : " " + Shown.quoted(value)) + " is not taken: " + why, remedy));
+    }
+
+    private static void set(Cluster.Builder cluster, Cni otherwise, Map<String, String> values) {
+        var pods = values.getOrDefault(PODS, otherwise.podSubnet());
+        var network =
+                switch (values.getOrDefault(PLUGIN, "")) {
+                    case "flannel" -> Cni.flannel(pods);
+                    case "calico" ->
+                        Cni.calico(pods, values.getOrDefault("calico_version", NetworkChart.CALICO.example()));
+                    case "cilium" ->
+                        Cni.cilium(pods, values.getOrDefault("cilium_version", NetworkChart.CILIUM.example()));
+                    case "cni", "none" -> Cni.none(pods);
+                    default -> otherwise.podSubnet(pods);
+                };
+        cluster.network(Optional.ofNullable(values.get(PREFIX))
+                .map(Integer::valueOf)
+                .filter(prefix -> prefix != network.nodePrefix())
+                .map(prefix -> network.nodePrefix(prefix))
+                .orElse(network));
+        Optional.ofNullable(values.get(SERVICES)).ifPresent(cluster::serviceSubnet);
+        Optional.ofNullable(values.get(VERSION))
+                .ifPresent(version -> cluster.kubernetes(version.replaceFirst("^v", "")));
+    }
+}

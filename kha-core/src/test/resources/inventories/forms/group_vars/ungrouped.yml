@@ -1,0 +1,2 @@
+ansible_user:	nobody
+ansible_port: 2200
