@@ -8,7 +8,7 @@ import io.kha.internal.inventory.LocalFiles;
  * read again when it was replaced, or changed, also if its size and time of modification were kept. The cache holds nothing of any cluster. Thread-safe.
  */
 public final class FileCache implements AutoCloseable {
-    private final LocalFiles files = new LocalFiles();
+    private final LocalFiles files = new LocalFiles(null);
 
     private FileCache() {}
 

@@ -181,7 +181,8 @@ public final class Kha implements AutoCloseable {
 
         /**
          * Sets the folder that keeps {@linkplain Downloads downloaded} programs. Several processes can share it. By default, each {@code Kha}
-         * downloads into a temporary folder, which {@link Kha#close()} removes.
+         * downloads into a temporary folder, which {@link Kha#close()} removes. Unless a {@link #fileCache} is given, the folder also keeps the
+         * digests of local programs and images, and unpacked archives of programs, so that a later process reads only what has changed.
          */
         public Builder downloadCache(Path folder) {
             this.downloadCache = Objects.requireNonNull(folder, "folder");

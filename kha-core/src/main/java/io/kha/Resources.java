@@ -67,7 +67,8 @@ final class Resources implements AutoCloseable {
         this.engine =
                 new Engine(new Connections(transport, executor, options.parallelism, holder, log), source, api, id);
         this.restores = new Restores(engine);
-        var reader = options.fileCache == null ? new InventoryReader() : options.fileCache.reader();
+        var reader =
+                options.fileCache == null ? new InventoryReader(options.downloadCache) : options.fileCache.reader();
         this.inventories = new Inventories(reader, engine, transport, listener, options.downloadCache);
     }
 

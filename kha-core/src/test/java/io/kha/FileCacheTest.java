@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.inventory.InventoryReader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -54,6 +55,12 @@ class FileCacheTest {
         }
     }
 
+    private static Content.Local kubelet(Path cache, Cluster cluster) {
+        try (var reader = new InventoryReader(cache)) {
+            return reader.read(cluster).programs().get("kubelet");
+        }
+    }
+
     @Test
     void anArchiveIsUnpackedAndDigestedOnce() throws IOException {
         var cluster = packed("a");
@@ -101,6 +108,20 @@ class FileCacheTest {
             assertFalse(Files.exists(before.path()));
             assertTrue(Files.exists(after.path()));
         }
+    }
+
+    @Test
+    void theFolderOfACacheKeepsAnArchiveUnpacked_unlessItCannotBeWritten() throws IOException {
+        var cache = folder.resolve("cache");
+        var cluster = packed("a");
+        var first = kubelet(cache, cluster);
+        Files.writeString(first.path(), "damaged");
+        assertEquals(first, kubelet(cache, cluster));
+        assertNotEquals(first.sha256(), kubelet(cache, packed("b")).sha256());
+
+        var temporary = kubelet(Files.createFile(folder.resolve("no-folder")), packed("a"));
+        assertEquals(first.sha256(), temporary.sha256());
+        assertFalse(Files.exists(temporary.path()));
     }
 
     @Test

@@ -28,7 +28,7 @@ public final class Disk {
         }
     }
 
-    static String sha256(String text) {
+    public static String sha256(String text) {
         return sha256(text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -71,7 +71,7 @@ public final class Disk {
         }
     }
 
-    static void delete(Path top) throws IOException {
+    public static void delete(Path top) throws IOException {
         for (var path : tree(top)) {
             Files.delete(path);
         }

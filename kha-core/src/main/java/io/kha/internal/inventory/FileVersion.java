@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * @param time the ctime, which nobody can set back; on systems without one, the time of the last modification
  */
 record FileVersion(
-        Path path, long size, FileTime time, @Nullable Object inode) {
+        Path path, long size, FileTime modified, FileTime time, @Nullable Object inode) {
     static FileVersion of(Path path) throws IOException {
         var file = Files.readAttributes(path, BasicFileAttributes.class);
         var time = path.getFileSystem().supportedFileAttributeViews().contains("unix")
                 ? (FileTime) Files.getAttribute(path, "unix:ctime")
                 : file.lastModifiedTime();
         outwait(time.toInstant());
-        return new FileVersion(path.toAbsolutePath(), file.size(), time, file.fileKey());
+        return new FileVersion(path.toAbsolutePath(), file.size(), file.lastModifiedTime(), time, file.fileKey());
     }
 
     /** A file that changes again within the same tick of its clock keeps its time, so it is read only after that tick. */

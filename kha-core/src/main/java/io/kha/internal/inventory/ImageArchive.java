@@ -1,5 +1,6 @@
 package io.kha.internal.inventory;
 
+import io.kha.internal.util.JsonTrees;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -35,6 +36,24 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
     /** Go's names of machines, as images have them. */
     private static final Map<String, String> MACHINES = Stream.of(Architecture.values())
             .collect(Collectors.toUnmodifiableMap(Architecture::toString, Architecture::machine));
+
+    /** As {@link FileNotes} keeps it: pairs of name and machine. */
+    String toNote() {
+        var all = JSON.createArrayNode();
+        names.forEach(name -> all.addArray().add(name).add(machines.getOrDefault(name, "")));
+        return all.toString();
+    }
+
+    static ImageArchive ofNote(String note) {
+        var names = new ArrayList<String>();
+        var machines = new HashMap<String, String>();
+        for (var pair : JsonTrees.orMissing(note)) {
+            names.add(pair.path(0).asText());
+            machines.put(pair.path(0).asText(), pair.path(1).asText());
+        }
+        machines.values().removeIf(String::isEmpty);
+        return new ImageArchive(List.copyOf(names), Map.copyOf(machines));
+    }
 
     /** Whether a file could be an image archive: a tar archive, compressed or not. */
     static boolean is(Path path) throws IOException {

@@ -1,5 +1,6 @@
 package io.kha.internal.inventory;
 
+import org.jspecify.annotations.Nullable;
 import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Programs;
@@ -31,7 +32,12 @@ public final class InventoryReader implements AutoCloseable {
 
     /** Creates a reader with a cache of its own. */
     public InventoryReader() {
-        this.cache = new LocalFiles();
+        this((Path) null);
+    }
+
+    /** The same, which leaves what it has read in the folder of a cache, if there is one. */
+    public InventoryReader(@Nullable Path folder) {
+        this.cache = new LocalFiles(folder);
         this.shared = false;
     }
 

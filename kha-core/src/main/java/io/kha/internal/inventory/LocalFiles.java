@@ -1,5 +1,13 @@
 package io.kha.internal.inventory;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.time.Clock;
+import java.io.InterruptedIOException;
+import io.kha.internal.download.Fetched;
+import io.kha.internal.download.Watcher;
+import io.kha.internal.download.Network;
+import io.kha.internal.download.DownloadCache;
 import io.kha.KhaException;
 import io.kha.internal.download.Disk;
 import io.kha.transport.Content;
@@ -14,11 +22,25 @@ public final class LocalFiles implements AutoCloseable {
     /** About 2 MiB of digests. A release of Kubernetes has some 30 files. */
     private static final int FILES = 4096;
 
-    private final PerFile<String> digests = new PerFile<>(FILES, LocalFiles::sha256);
-    private final PerFile<Optional<ImageArchive>> images = new PerFile<>(FILES, ImageArchive::of);
-    private final PerFile<Optional<String>> etcdReleases = new PerFile<>(FILES, LocalFiles::readEtcdRelease);
+    private final @Nullable Path cache;
+    private final PerFile<String> digests;
+    private final PerFile<String> images;
+    private final PerFile<String> etcdReleases;
     private final UnpackedArchives archives = new UnpackedArchives();
     private volatile boolean closed;
+
+    /** With the folder of a cache, all is also kept for later processes. */
+    public LocalFiles(@Nullable Path cache) {
+        this.cache = cache;
+        var notes = new FileNotes(cache, Clock.systemUTC());
+        digests = noted(notes, "sha256", LocalFiles::sha256);
+        images = noted(notes, "images", path -> ImageArchive.of(path).map(ImageArchive::toNote).orElse(""));
+        etcdReleases = noted(notes, "etcd", path -> readEtcdRelease(path).orElse(""));
+    }
+
+    private static PerFile<String> noted(FileNotes notes, String kind, Function<Path, String> read) {
+        return new PerFile<>(FILES, file -> notes.get(kind, file, () -> read.apply(file.path())));
+    }
 
     Content.Local content(Path path) throws IOException {
         var file = FileVersion.of(path);
@@ -26,11 +48,11 @@ public final class LocalFiles implements AutoCloseable {
     }
 
     Optional<ImageArchive> images(Path path) throws IOException {
-        return images.get(FileVersion.of(path));
+        return Optional.of(images.get(FileVersion.of(path))).filter(note -> !note.isEmpty()).map(ImageArchive::ofNote);
     }
 
     Optional<String> etcdRelease(Path program) throws IOException {
-        return etcdReleases.get(FileVersion.of(program));
+        return Optional.of(etcdReleases.get(FileVersion.of(program))).filter(note -> !note.isEmpty());
     }
 
     /** From 3.5 on, each release of etcd is built with the module of its API in the same version. */
@@ -44,7 +66,24 @@ public final class LocalFiles implements AutoCloseable {
 
     synchronized Path unpacked(Path archive, InventoryReader reader) throws IOException {
         requireOpen(); // nobody would remove the folder
-        return archives.folder(archive, reader);
+        if (cache == null) {
+            return archives.folder(archive, reader);
+        }
+        var file = FileVersion.of(archive);
+        try {
+            var folder = new DownloadCache(cache, Network.direct(), Watcher.NONE)
+                    .unpacked(new Fetched(archive, digests.get(file), Optional.empty()));
+            if (!file.isCurrent()) {
+                Disk.delete(folder); // it may not have what its digest says
+                throw new IOException(archive + " was changed while kha read it");
+            }
+            return folder;
+        } catch (KhaException e) { // the cache may be read-only; a bad archive fails again
+            return archives.folder(archive, reader);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while unpacking " + archive);
+        }
     }
 
     synchronized void release(InventoryReader reader) {

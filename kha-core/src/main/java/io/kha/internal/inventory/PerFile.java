@@ -1,6 +1,5 @@
 package io.kha.internal.inventory;
 
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -10,15 +9,15 @@ import org.jspecify.annotations.Nullable;
 final class PerFile<T> {
     private final Map<FileVersion, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
     private final int limit;
-    private final Function<Path, T> compute;
+    private final Function<FileVersion, T> compute;
 
-    PerFile(int limit, Function<Path, T> compute) {
+    PerFile(int limit, Function<FileVersion, T> compute) {
         this.limit = limit;
         this.compute = compute;
     }
 
     T get(FileVersion file) {
-        return slot(file).get(file.path());
+        return slot(file).get(file);
     }
 
     private synchronized Slot slot(FileVersion file) {
@@ -33,9 +32,9 @@ final class PerFile<T> {
     private final class Slot {
         private @Nullable T value;
 
-        synchronized T get(Path path) {
+        synchronized T get(FileVersion file) {
             if (value == null) {
-                value = compute.apply(path);
+                value = compute.apply(file);
             }
             return value;
         }

@@ -14,19 +14,19 @@ class PerFileTest {
     private final List<String> read = new ArrayList<>();
 
     private static FileVersion file(String name) {
-        return new FileVersion(Path.of(name), 1, FileTime.fromMillis(0), null);
+        return new FileVersion(Path.of(name), 1, FileTime.fromMillis(0), FileTime.fromMillis(0), null);
     }
 
     @Test
     void theFileThatWasUnusedLongestIsForgotten() {
-        var values = new PerFile<>(2, path -> read.add(path.toString()));
+        var values = new PerFile<>(2, file -> read.add(file.path().toString()));
         Stream.of("a", "b", "a", "c", "a", "b").forEach(name -> values.get(file(name)));
         assertEquals(List.of("a", "b", "c", "b"), read);
     }
 
     @Test
     void aFailureIsNotKept() {
-        var values = new PerFile<>(2, path -> read.get(0));
+        var values = new PerFile<>(2, file -> read.get(0));
         assertThrows(IndexOutOfBoundsException.class, () -> values.get(file("a")));
         read.add("digest");
         assertEquals("digest", values.get(file("a")));
