@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.inventory.InventoryReader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.inventory.InventoryReader;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Content;
 import java.io.IOException;

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param time the ctime, which nobody can set back; on systems without one, the time of the last modification
  */
 record FileVersion(
-        Path path, long size, FileTime modified, FileTime time, @Nullable Object inode) {
+        Path path,
+        long size,
+        FileTime modified,
+        FileTime time,
+        @Nullable Object inode) {
     static FileVersion of(Path path) throws IOException {
         var file = Files.readAttributes(path, BasicFileAttributes.class);
         var time = path.getFileSystem().supportedFileAttributeViews().contains("unix")

@@ -1,6 +1,5 @@
 package io.kha.internal.inventory;
 
-import io.kha.internal.util.JsonTrees;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.KhaException;
 import io.kha.internal.download.Tar;
 import io.kha.internal.releases.Architecture;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Shown;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.kha.internal.inventory;
 
-import org.jspecify.annotations.Nullable;
 import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Programs;
@@ -19,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the files that hosts need on this machine, and their digests. */
 public final class InventoryReader implements AutoCloseable {

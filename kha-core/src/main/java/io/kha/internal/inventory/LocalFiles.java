@@ -1,21 +1,21 @@
 package io.kha.internal.inventory;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
-import java.time.Clock;
-import java.io.InterruptedIOException;
-import io.kha.internal.download.Fetched;
-import io.kha.internal.download.Watcher;
-import io.kha.internal.download.Network;
-import io.kha.internal.download.DownloadCache;
 import io.kha.KhaException;
 import io.kha.internal.download.Disk;
+import io.kha.internal.download.DownloadCache;
+import io.kha.internal.download.Fetched;
+import io.kha.internal.download.Network;
+import io.kha.internal.download.Watcher;
 import io.kha.transport.Content;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps what takes long to get from files of this machine: digests, names of images, unpacked programs. Thread-safe. */
 public final class LocalFiles implements AutoCloseable {
@@ -34,7 +34,9 @@ public final class LocalFiles implements AutoCloseable {
         this.cache = cache;
         var notes = new FileNotes(cache, Clock.systemUTC());
         digests = noted(notes, "sha256", LocalFiles::sha256);
-        images = noted(notes, "images", path -> ImageArchive.of(path).map(ImageArchive::toNote).orElse(""));
+        images = noted(notes, "images", path -> ImageArchive.of(path)
+                .map(ImageArchive::toNote)
+                .orElse(""));
         etcdReleases = noted(notes, "etcd", path -> readEtcdRelease(path).orElse(""));
     }
 
@@ -48,7 +50,9 @@ public final class LocalFiles implements AutoCloseable {
     }
 
     Optional<ImageArchive> images(Path path) throws IOException {
-        return Optional.of(images.get(FileVersion.of(path))).filter(note -> !note.isEmpty()).map(ImageArchive::ofNote);
+        return Optional.of(images.get(FileVersion.of(path)))
+                .filter(note -> !note.isEmpty())
+                .map(ImageArchive::ofNote);
     }
 
     Optional<String> etcdRelease(Path program) throws IOException {
