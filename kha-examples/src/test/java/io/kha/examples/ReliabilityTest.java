@@ -13,9 +13,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Every test that docs/explanation/reliability.md and docs/explanation/security.md name is there. */
+/** Every test that the pages on reliability, security and tested failures name is there. */
 class ReliabilityTest {
     private static final Path ROOT = Path.of("..");
+    private static final List<String> PAGES = List.of(
+            "docs/explanation/reliability.md", "docs/explanation/security.md", "docs/reference/tested-failures.md");
     private static final Pattern NAMED = Pattern.compile("`(\\w+Test)(?:\\.(\\w+))?`|`(steps/[\\w/.-]+)`");
 
     private static final Pattern TEST =
@@ -27,7 +29,7 @@ class ReliabilityTest {
         var missing = new ArrayList<String>();
         var named = 0;
         var sources = sources();
-        for (var document : List.of("docs/explanation/reliability.md", "docs/explanation/security.md")) {
+        for (var document : PAGES) {
             var matcher = NAMED.matcher(Files.readString(ROOT.resolve(document)));
             while (matcher.find()) {
                 named++;
