@@ -50,6 +50,10 @@ public final class Main {
     }
 
     static int run(Terminal terminal, String... args) {
+        return commandLine(terminal).execute(Guesses.asOptions(args));
+    }
+
+    static CommandLine commandLine(Terminal terminal) {
         var line = new CommandLine(new Main());
         Stream.of(
                         new Init(),
@@ -93,8 +97,7 @@ public final class Main {
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, Main::path)
                 .setParameterExceptionHandler((e, typed) -> misused(e, typed, terminal))
-                .setExecutionExceptionHandler((e, command, parsed) -> failed(e, terminal))
-                .execute(Guesses.asOptions(args));
+                .setExecutionExceptionHandler((e, command, parsed) -> failed(e, terminal));
     }
 
     /** A shell leaves the ~ of {@code --file=~/prod.yaml} as it is. */

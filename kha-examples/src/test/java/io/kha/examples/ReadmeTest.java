@@ -166,7 +166,10 @@ class ReadmeTest {
             var shown = status.lines()
                     .map(line -> line.isEmpty() ? "" : "    " + line)
                     .toList();
-            assertTrue(Files.readString(Path.of("../docs/guides/operate/status.md")).contains(String.join("\n", shown)), status);
+            assertTrue(
+                    Files.readString(Path.of("../docs/guides/operate/status.md"))
+                            .contains(String.join("\n", shown)),
+                    status);
             FirstProgram.metrics(kha, cluster, folder.resolve("kha.prom"));
             assertTrue(Files.readString(folder.resolve("kha.prom")).contains("kha_plan_changes{cluster=\"prod\"} 0\n"));
             kha.apply(kha.plan(grown)).orThrow();
@@ -221,7 +224,7 @@ class ReadmeTest {
 
     @Test
     void images_areThoseOfFlannel() throws IOException {
-        var page = Files.readString(Path.of("../docs/reference/definition.md"));
+        var page = Files.readString(Path.of("../docs/guides/build/offline.md"));
         for (var image : List.of(Flannel.image(TWO), Flannel.pluginImage(TWO))) {
             assertTrue(page.contains("`" + image + "`"), image);
         }

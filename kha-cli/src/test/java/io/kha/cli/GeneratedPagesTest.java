@@ -1,0 +1,85 @@
+package io.kha.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.Definition;
+import io.kha.testing.SimulatedFleet;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the parts of the manual that follow from the code, and writes them with -Dkha.schema=write. */
+class GeneratedPagesTest {
+    private static final String WRITE = "bin/test GeneratedPagesTest -Dkha.schema=write";
+
+    @Test
+    void keys_areThoseOfTheSchema() throws IOException {
+        var schema = new ObjectMapper().readTree(Definition.schema());
+        var page = new KeysPage(schema).text();
+        for (var description : schema.get("properties").findValuesAsText("description")) {
+            assertTrue(
+                    page.replace("\\|", "|")
+                            .contains(
+                                    Markdown.Described.of("a key", description).meaning()),
+                    "the page lacks: " + description);
+        }
+        check("reference/keys.md", page);
+    }
+
+    @Test
+    void keyWithoutDescription_fails() throws IOException {
+        var schema = new ObjectMapper().readTree(Definition.schema());
+        schema.withObject("/properties/dns/properties/replicas").remove("description");
+        var page = new KeysPage(schema);
+        assertTrue(assertThrows(AssertionError.class, page::text).getMessage().startsWith("dns.replicas has no"));
+    }
+
+    @Test
+    void commands_areThoseOfTheCommandLine() throws IOException {
+        check("reference/commands.md", new CommandsPage(Terminals.commandLine()).text());
+    }
+
+    @Tag("slow")
+    @Test
+    void picture_showsARealPlan(@TempDir Path folder) throws IOException {
+        var running = """
+                name: prod
+                kubernetes: 1.36.4
+                masters: [{name: "master-[1:3]", address: "10.0.0.[11:13]"}]
+                endpoint: {vip: 10.0.0.10}
+                network: {flannel: 10.244.0.0/16}
+                workers:
+                  - {name: "worker-[1:2]", address: "10.0.0.[21:22]"}
+                """;
+        var wanted = running.replace("1.36.4", "1.37.2") + "  - {name: worker-3, address: 10.0.0.23}\n";
+        var screen = new ByteArrayOutputStream();
+        var terminal = Terminals.of(screen, SimulatedFleet.of(Definition.parse(wanted)));
+        var file = Files.writeString(folder.resolve("cluster.yaml"), running);
+        assertEquals(
+                Main.DONE, Main.run(terminal, "apply", "--yes", "-f", file.toString()), () -> screen.toString(UTF_8));
+        screen.reset();
+        Files.writeString(file, wanted);
+        assertEquals(Main.DIFFERS, Main.run(terminal, "plan", "-f", file.toString()), () -> screen.toString(UTF_8));
+        check(
+                "images/plan.svg",
+                TerminalPicture.of("kha plan", screen.toString(UTF_8).lines().toList()));
+    }
+
+    private static void check(String name, String content) throws IOException {
+        var file = Path.of("../docs", name);
+        var text = "<!-- Do not edit. Written by " + WRITE + " -->\n" + content;
+        if ("write".equals(System.getProperty("kha.schema"))) {
+            Files.writeString(file, text);
+        }
+        assertIterableEquals(text.lines().toList(), Files.readAllLines(file), "docs/" + name + " is stale: " + WRITE);
+    }
+}
