@@ -58,7 +58,11 @@ final class Adoption {
                 "read its plan before you apply it");
         var warnings = revision.ended() && revision.needs().isEmpty() ? List.<Problem>of() : List.of(told);
         return Optional.of(new Cluster(
-                cluster.draft, Lists.concat(warnings, cluster.warnings()), Map.of(), wording, cluster.sources));
+                cluster.draft.withoutLogins(),
+                Lists.concat(warnings, cluster.warnings()),
+                Map.of(),
+                wording,
+                cluster.sources));
     }
 
     private static String needs(Revision revision) {

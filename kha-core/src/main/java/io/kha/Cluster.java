@@ -47,9 +47,7 @@ public final class Cluster {
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them
      */
     public static Cluster of(String name, Consumer<? super Builder> say) {
-        var builder = builder(name);
-        say.accept(builder);
-        return builder.build();
+        return Given.changed(builder(name), say).build();
     }
 
     /** Returns a builder for a cluster of this name, an RFC 1123 label. */
@@ -64,9 +62,7 @@ public final class Cluster {
      * @throws InvalidClusterException if the new definition has errors; the exception lists all of them
      */
     public Cluster with(Consumer<? super Builder> say) {
-        var builder = new Builder(draft);
-        say.accept(builder);
-        return builder.build(wording);
+        return Given.changed(new Builder(draft), say).build(wording);
     }
 
     /** The name of the cluster. */
@@ -253,6 +249,11 @@ public final class Cluster {
         return Optional.ofNullable(draft.hardening());
     }
 
+    /** How the hosts are reached. {@link SshLogin#of} tells it for one host. */
+    public SshLogin ssh() {
+        return draft.ssh();
+    }
+
     /** Doubtful settings, each with its remedy. */
     public List<Problem> warnings() {
         return warnings;
@@ -275,8 +276,7 @@ public final class Cluster {
 
     @Override
     public String toString() {
-        return name() + ": Kubernetes " + kubernetes() + " at " + endpoint().hostPort() + ", masters " + masters()
-                + ", workers " + workers();
+        return Derived.summary(this);
     }
 
     /** Builds a {@link Cluster}. Every setter replaces the earlier value. Not thread-safe. */
@@ -373,6 +373,11 @@ public final class Cluster {
          */
         public Builder outForRepair(String... hosts) {
             return set(v -> v.outForRepair = Given.names("outForRepair", Given.list("outForRepair", hosts)));
+        }
+
+        /** Changes how the hosts are reached: {@code c.ssh(s -> s.user("ops").jump("ops@203.0.113.5"))}. */
+        public Builder ssh(UnaryOperator<SshLogin> change) {
+            return set(v -> v.ssh = Objects.requireNonNull(change.apply(v.ssh), "ssh"));
         }
 
         /** Changes how nodes are taken out of service. The default is {@link Maintenance#defaults()}. */
@@ -514,8 +519,7 @@ public final class Cluster {
 
         /** Returns the settings so far, which may be invalid. */
         Draft draft() {
-            ManifestUrls.route(values);
-            return values.draft().normalised();
+            return Given.changed(values, ManifestUrls::route).draft().normalised();
         }
     }
 }

@@ -34,6 +34,11 @@ final class Derived {
         kubeadm = HardenedSettings.kubeadm(draft);
     }
 
+    static String summary(Cluster it) {
+        return it.name() + ": Kubernetes " + it.kubernetes() + " at "
+                + it.endpoint().hostPort() + ", masters " + it.masters() + ", workers " + it.workers();
+    }
+
     Host host(String name, String cluster) {
         return hosts.stream()
                 .filter(h -> h.name().equals(name))

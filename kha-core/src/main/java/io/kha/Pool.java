@@ -31,9 +31,10 @@ public final class Pool {
         Optional<String> maxUnavailable = Optional.empty();
         Optional<Boolean> holdVersion = Optional.empty();
         OperatingSystem system = OperatingSystem.asFound();
+        SshLogin ssh = SshLogin.defaults();
 
         List<Object> all() {
-            return List.of(hosts, labels, taints, kubelet, kubeletArgs, maxUnavailable, holdVersion, system);
+            return List.of(hosts, labels, taints, kubelet, kubeletArgs, maxUnavailable, holdVersion, system, ssh);
         }
     }
 
@@ -156,6 +157,16 @@ public final class Pool {
     /** Whether the pool's workers keep their version; empty for the cluster's setting. */
     public Optional<Boolean> holdVersion() {
         return values.holdVersion;
+    }
+
+    /** Changes the login of the pool's hosts: {@code .ssh(s -> s.user("ubuntu"))}. What it does not set is as in {@link Cluster#ssh()}. */
+    public Pool ssh(UnaryOperator<SshLogin> change) {
+        return with(v -> v.ssh = Objects.requireNonNull(change.apply(v.ssh), "ssh"));
+    }
+
+    /** In what the login of the pool's hosts differs from {@link Cluster#ssh()}. */
+    public SshLogin ssh() {
+        return values.ssh;
     }
 
     /** The name of the pool. */

@@ -77,6 +77,7 @@ class HostileTextTest {
                         new Part(Binaries.units(), (c, v) -> c.binaries((Binaries) v)),
                         new Part(Hardening.cis(), (c, v) -> c.hardening((Hardening) v)),
                         new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
+                        new Part(SshLogin.defaults(), (c, v) -> c.ssh(s -> s.forHost("10.0.0.1", h -> (SshLogin) v))),
                         new Part(Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
                         new Part(Downloads.defaults(), (c, v) -> c.downloads(d -> (Downloads) v)),
                         new Part(Maintenance.defaults(), (c, v) -> c.maintenance(m -> (Maintenance) v)),
@@ -111,7 +112,7 @@ class HostileTextTest {
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.outForRepair, Builder.serviceSubnet, Builder.workers, Cni.backend,"
                         + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Downloads.mirror, Downloads.user, Etcd.dataDir, Etcd.image, Etcd.members, Hardening.exempt, Hardening.podSecurity, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir,"
                         + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Kubeadm.schedulerConfig, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image,"
-                        + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.usernameClaim, Oidc.usernamePrefix, SnapshotTimer.folder, Vip.on]",
+                        + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.usernameClaim, Oidc.usernamePrefix, SnapshotTimer.folder, SshLogin.address, SshLogin.jump, SshLogin.user, Vip.on]",
                 names.toString());
     }
 

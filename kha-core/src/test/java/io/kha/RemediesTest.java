@@ -61,11 +61,11 @@ class RemediesTest {
             serviceSubnet: 10.100.0.0                     => add a / and the prefix length to 10.100.0.0
             workers: none                                 => remove the key if you do not want this setting
             workers: ["10.0.0.21:2222"]                   => write {address: 10.0.0.21, port: 2222}
-            workers: [ubuntu@10.0.0.21]                   => write 10.0.0.21, and give the user to Ssh.as in the program
+            workers: [ubuntu@10.0.0.21]                   => write 10.0.0.21, and give the user as ssh: {user: NAME}
             workers: [{address: 10.0.0.21, port: 2222.0}] => write port: 2222
             workers: [{address: 10.0.0.21, port: ssh}]    => write a whole number
-            workers: [{address: 10.0.0.21, user: ubuntu}] => remove the key: the program sets the login for the hosts, with Ssh.as(user).key(file)
-            workers: [{address: 10.0.0.21, image: a}]     => remove the key; the known keys are address, name, port
+            workers: [{address: 10.0.0.21, user: ubuntu}] => write the login here as ssh: {user: NAME, key: FILE}, which also takes port, jump and knownHosts
+            workers: [{address: 10.0.0.21, image: a}]     => remove the key; the known keys are address, name, port, ssh
             maintenance: {drainTimeout: 600}              => write drainTimeout: 600s for seconds, 600m for minutes, 600h for hours or 600d for days
             maintenance: {drainTimeout: 1.5 hours}        => write drainTimeout: 1h30m
             pki: {caValidity: 10y}                        => write caValidity: 3650d

@@ -81,6 +81,9 @@ abstract class ClusterCommand extends HostsCommand {
         }
         checkOptions();
         var cluster = definition();
+        if (simulated) {
+            login.check(cluster, terminal());
+        }
         var hosts =
                 simulated ? SimulatedFleet.of(cluster) : hosts(login, folder -> SimulatedFleet.keptIn(folder, cluster));
         try (var kha = Kha.over(hosts, options -> log.addTo(options)

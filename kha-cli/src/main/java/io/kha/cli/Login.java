@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import io.kha.Cluster;
 import io.kha.Inventory;
 import io.kha.Secret;
 import io.kha.Wording;
@@ -13,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for SSH. Passwords come from the environment, because every user can read a command line. */
+/** The options for SSH, which go before the definition's logins. Passwords come from the environment, because every user can read a command line. */
 final class Login {
     @Option(
             names = {"-u", "--user"},
@@ -71,11 +72,17 @@ final class Login {
                 .map(Secret::of)
                 .map(ssh::sudoPassword)
                 .orElse(ssh);
-        ssh = knownHosts.isEmpty() ? ssh : ssh.knownHosts(knownHosts.toArray(Path[]::new));
         ssh = noHandover ? ssh.withoutHandover() : ssh;
         ssh = config == null ? ssh : ssh.config(config);
-        ssh = user == null ? ssh : ssh.user(user); // goes before the configuration, as with ssh -l
+        ssh = knownHosts.isEmpty() ? ssh : ssh.knownHosts(knownHosts.toArray(Path[]::new));
+        ssh = user == null ? ssh : ssh.user(user); // both go before the configuration, as with ssh
         return inventory == null ? ssh : ssh.logins(Inventory.read(inventory, Wording.COMMAND));
+    }
+
+    /** Reads the files of the logins and prints their warnings. No host is contacted. */
+    void check(Cluster cluster, Terminal terminal) {
+        ssh(terminal.environment()).check(cluster).forEach(warning -> terminal.err()
+                .println(terminal.shown(warning)));
     }
 
     private static Optional<String> value(Map<String, String> environment, String name) {

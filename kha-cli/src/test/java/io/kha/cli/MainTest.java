@@ -604,7 +604,18 @@ class MainTest {
     @Test
     void aDefinitionsProblemsNameOptions() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER + "user: ubuntu\nworkers: [ubuntu@10.0.0.12]");
-        kha(1, "plan").says("give the login with --user and --key", "give the user with --user");
+        kha(1, "plan")
+                .says("write the login here as ssh: {user: NAME, key: FILE}", "give the user as ssh: {user: NAME}");
+    }
+
+    @Test
+    void theFilesOfALoginAreCheckedWithoutHosts() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        for (var option : List.of("--key", "--ssh-config", "--inventory")) {
+            kha(1, "plan --simulated " + option + " ./nope").says("nope");
+        }
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER + "ssh: {key: nope}");
+        kha(1, "plan --simulated").says("nope does not exist");
     }
 
     @Test

@@ -174,6 +174,12 @@ public final class SimulatedFleet implements Transport {
         }
     }
 
+    /** Simulated hosts take any login. */
+    @Override
+    public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
+        return connect(host);
+    }
+
     /** The address of the host that was given by this DNS name, which the fleet has made up. No name server is asked. */
     @Override
     public List<String> resolve(String name) {

@@ -8,8 +8,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * cannot follow, is an {@link IllegalArgumentException} that names the line.
  */
 final class HostConfig {
+    private static final int MOST_KEYS = 100;
+    private static final int LONGEST = 4096;
     private static final String JUMP = "proxyjump";
     private static final Set<String> TAKEN = Set.of(
             "hostname",
@@ -44,6 +48,9 @@ final class HostConfig {
     private final Map<String, ConfigLine> first = new HashMap<>();
     private final List<ConfigLine> keys = new ArrayList<>();
 
+    /** For {@code Match final}, ssh reads all lines again by the {@code HostName}, which is fixed from then on. */
+    private @Nullable String finalName;
+
     /**
      * @param usualUser where the lines name none
      * @param givenUser goes before the lines, as in {@code user@host}
@@ -53,6 +60,12 @@ final class HostConfig {
         this.usualUser = usualUser;
         this.givenUser = givenUser;
         take(lines, null);
+        if (all(lines)
+                .anyMatch(line ->
+                        line.keyword().equals("match") && line.words().stream().anyMatch("final"::equalsIgnoreCase))) {
+            finalName = hostName().orElse(alias);
+            take(lines, null);
+        }
         for (var keyword : NOT_TAKEN) {
             line(keyword).filter(line -> !isOff(line)).ifPresent(line -> {
                 throw line.refused(
@@ -63,9 +76,26 @@ final class HostConfig {
 
     /** Whether a {@code Host} line has this very name. */
     static boolean names(List<ConfigLine> lines, String name) {
-        return lines.stream()
-                .anyMatch(line -> (line.keyword().equals("host") && line.words().contains(name))
-                        || line.included().stream().anyMatch(file -> names(file, name)));
+        return all(lines)
+                .anyMatch(line -> line.keyword().equals("host") && line.words().contains(name));
+    }
+
+    /** A {@code Host} line that ssh would take for a node's name, and not for the alias by which it is looked up. */
+    static Optional<ConfigLine> onlyFor(List<ConfigLine> lines, String name, String alias) {
+        return all(lines)
+                .filter(line -> line.keyword().equals("host") && !line.words().contains("*"))
+                .filter(line -> new HostPattern.Patterns(line.words()).matches(name))
+                .filter(line -> !new HostPattern.Patterns(line.words()).matches(alias))
+                .findFirst();
+    }
+
+    private static Stream<ConfigLine> all(List<ConfigLine> lines) {
+        return Stream.concat(
+                lines.stream(),
+                lines.stream()
+                        .filter(line -> !line.included().isEmpty())
+                        .flatMap(line -> line.included().stream())
+                        .flatMap(HostConfig::all));
     }
 
     /** @param doubtAbove a {@code Match} line around the file of which kha cannot tell whether it holds */
@@ -77,7 +107,8 @@ final class HostConfig {
             var slot = keyword.equals("proxycommand") ? JUMP : keyword; // the first of the two counts
             if (keyword.equals("host") || keyword.equals("match")) {
                 var holds = keyword.equals("host")
-                        ? Optional.of(new HostPattern.Patterns(line.words()).matches(alias))
+                        ? Optional.of(
+                                new HostPattern.Patterns(line.words()).matches(finalName == null ? alias : finalName))
                         : matches(line);
                 active = holds.orElse(true);
                 doubt = holds.isEmpty() ? line : doubtAbove;
@@ -88,12 +119,12 @@ final class HostConfig {
             } else if (active && (TAKEN.contains(keyword) || NOT_TAKEN.contains(keyword)) && !first.containsKey(slot)) {
                 if (doubt != null) {
                     throw doubt.refused(
-                            "kha takes Match only with all, host, originalhost, user and localuser, and this one decides on "
+                            "kha takes Match only with all, final, canonical, host, originalhost, user and localuser, and this one decides on "
                                     + line.typed() + "; give kha a copy of the file without this block");
                 }
                 if (keyword.equals("identityfile")) {
                     keys.add(line);
-                } else {
+                } else if (finalName == null || !keyword.equals("hostname")) {
                     first.put(slot, line);
                 }
             }
@@ -113,6 +144,7 @@ final class HostConfig {
             Optional<Boolean> holds =
                     switch (criterion) {
                         case "all" -> Optional.of(true);
+                        case "final", "canonical" -> Optional.of(finalName != null);
                         case "host" ->
                             among(patterns.toLowerCase(Locale.ROOT), hostName().orElse(alias));
                         case "originalhost" -> among(patterns.toLowerCase(Locale.ROOT), alias);
@@ -170,7 +202,11 @@ final class HostConfig {
                 .filter(line -> !isOff(line))
                 .map(line -> path(line, line.value()))
                 .distinct()
+                .limit(MOST_KEYS + 1)
                 .toList();
+        if (files.size() > MOST_KEYS) {
+            throw keys.get(MOST_KEYS).refused("a host has " + MOST_KEYS + " keys at most, as with ssh");
+        }
         line("certificatefile")
                 .filter(line -> !isOff(line)
                         && files.stream()
@@ -185,7 +221,7 @@ final class HostConfig {
     /** The agent's socket. One that the environment names is the caller's to give. */
     Optional<Path> agent() {
         return line("identityagent")
-                .filter(line -> !isOff(line) && !line.value().matches("\\$?SSH_AUTH_SOCK"))
+                .filter(line -> !isOff(line) && !line.value().matches("\\$?SSH_AUTH_SOCK|\\$\\{SSH_AUTH_SOCK}"))
                 .map(line -> path(line, line.value().replaceFirst("^\\$(\\w+)$", "\\${$1}")));
     }
 
@@ -232,11 +268,15 @@ final class HostConfig {
     }
 
     private static String expanded(ConfigLine line, String text, Map<String, String> tokens) {
+        var length = new AtomicInteger(text.length());
         return TOKEN.matcher(text).replaceAll(token -> {
             var value = token.group().equals("%%") ? "%" : tokens.get(token.group());
             if (value == null) {
                 throw line.refused(
                         "kha does not replace " + token.group() + " in " + line.typed() + "; write its value there");
+            }
+            if (length.addAndGet(value.length()) > LONGEST) {
+                throw line.refused("the value grows to more than " + LONGEST + " characters");
             }
             return Matcher.quoteReplacement(value);
         });

@@ -52,7 +52,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         this.unknownAccepted = settings.unknownAccepted;
         this.files = settings.knownHosts;
         try {
-            this.known = KnownHosts.read(files);
+            this.known = KnownHosts.read(files, host.address(), host.port());
         } catch (IOException e) {
             throw new TransportException(
                     Kind.HOST_KEY,
@@ -153,10 +153,12 @@ final class HostKeyCheck implements HostKeyVerifier {
     }
 
     private String unknown(HostKey key) {
+        // With the port, for hosts behind one address; a shell would take brackets for a pattern.
+        var pinned = KnownHosts.name(host.address(), host.port()).replaceFirst("^\\[([^:]*)]", "$1");
         return "the host key " + key + " is not known. Compare the key with what ssh-keygen -lf /etc/ssh/ssh_host_"
                 + key.type().replaceAll("^ssh-|-sha2.*$", "")
                 + "_key.pub prints on the host's own console. Then pin the key ("
-                + Remedy.PIN.in(wording, host.address(), key.fingerprint()) + ") or add the key (ssh-keyscan -p "
+                + Remedy.PIN.in(wording, pinned, key.fingerprint()) + ") or add the key (ssh-keyscan -p "
                 + host.port() + " " + host.address()
                 + (files.isEmpty() ? "" : " >> " + files.get(0)) + ").";
     }

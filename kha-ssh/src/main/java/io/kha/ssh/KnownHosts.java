@@ -7,10 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The lines of known_hosts files. Immutable. */
 final class KnownHosts {
+    private static final Pattern MARGINS = Pattern.compile("^[ \t]+|(?<!\r)\r++$");
+
     private final List<Line> lines;
 
     private KnownHosts(List<Line> lines) {
@@ -44,26 +49,41 @@ final class KnownHosts {
     }
 
     /**
-     * Reads files; those that are not there are empty.
+     * Checks all lines of files, and keeps the wanted ones; files that are not there are empty.
      *
      * @throws IOException when a file cannot be read or has a line that is malformed; the message names both
      */
-    static KnownHosts read(List<Path> files) throws IOException {
+    static KnownHosts read(List<Path> files, Predicate<HostPattern> wanted) throws IOException {
         var lines = new ArrayList<Line>();
+        var kept = new AtomicInteger();
         for (Path file : files) {
             try {
-                String[] text = SavedText.read(file, 32).split("\n", -1);
-                for (int i = 0; i < text.length; i++) {
-                    String line = text[i].replaceFirst("\r+$", "").replaceFirst("^[ \t]+", "");
-                    if (!line.isEmpty() && !line.startsWith("#")) {
-                        lines.add(parse(file, i + 1, line));
+                SavedText.lines(file, 32, (number, saved) -> {
+                    String text = MARGINS.matcher(saved).replaceAll("");
+                    Line line = text.isEmpty() || text.startsWith("#") ? null : parse(file, number, text);
+                    if (line != null && wanted.test(line.hosts())) {
+                        lines.add(line);
+                        if (kept.addAndGet(text.length()) > 1 << 20) {
+                            throw new MalformedException(file, number, "more than 1 MiB of lines are about one host");
+                        }
                     }
-                }
+                });
             } catch (NoSuchFileException e) {
                 continue;
+            } catch (IOException e) {
+                throw e instanceof MalformedException ? e : new IOException(file + ": " + e.getMessage(), e);
             }
         }
         return new KnownHosts(lines);
+    }
+
+    /** The same, with the lines about one host, with its port or without. */
+    static KnownHosts read(List<Path> files, String address, int port) throws IOException {
+        var names = Stream.of(address, Address.canonical(address))
+                .flatMap(each -> Stream.of(name(each, port), name(each, 22)))
+                .distinct()
+                .toList();
+        return read(files, hosts -> names.stream().anyMatch(hosts::matches));
     }
 
     private static Line parse(Path file, int number, String line) throws MalformedException {

@@ -60,6 +60,7 @@ record LoginMethods(List<AuthMethod> methods, List<String> names, List<String> p
             means.methods.add(new AuthKeyboardInteractive(new PasswordResponseProvider(finder(password))));
             means.names.add("a password");
         }
+        settings.unusedLine.ifPresent(means.passedOver::add);
         return means;
     }
 

@@ -24,7 +24,15 @@ final class Settings extends Copyable<Settings> {
 
     String user;
     boolean userOverConfig;
+    boolean userGiven; // and so goes before a definition's
+    boolean knownHostsOverConfig;
+    boolean knownHostsGiven;
+    boolean configGiven;
+    boolean inventoryGiven;
+    boolean jumpOverConfig;
     int port = USUAL_PORT;
+    Optional<Integer> definedPort = Optional.empty();
+    Optional<String> unusedLine = Optional.empty(); // of the configuration, which looks as if it were for this host
     List<LoginKey> keys = List.of();
     boolean usualKeys;
 
@@ -75,7 +83,7 @@ final class Settings extends Copyable<Settings> {
 
     /** A host that was defined by a DNS name must have that name's key, so that a wrong record cannot lead to another known host. */
     Reached reached(Host host, Optional<String> dnsName) {
-        int own = host.port() == USUAL_PORT ? port : host.port();
+        int own = definedPort.orElse(host.port() == USUAL_PORT ? port : host.port());
         var other = otherAddress(host, dnsName).orElse(null);
         var dialled = other == null
                 ? host.port(own)

@@ -5,9 +5,12 @@ import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.InvalidClusterException;
 import io.kha.Inventory;
 import io.kha.Pool;
+import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.SshLogin;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.BackgroundThreads;
@@ -22,15 +25,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.schmizz.sshj.Config;
@@ -46,6 +48,9 @@ import net.schmizz.sshj.Config;
  * <p>A host's key must be known before anything is sent to it: by OpenSSH's files ({@code ~/.ssh/known_hosts}, {@code known_hosts2} and
  * their likes in {@code /etc/ssh}) unless others are named, or by its fingerprint. It is judged as OpenSSH does with strict checking,
  * and a malformed line is an error. The user's other SSH settings are read only by {@link #config}, and no agent is asked unless it is named.
+ *
+ * <p>A definition's {@linkplain SshLogin logins} are followed. They go before {@link #as}, {@link #port} and what a configuration says;
+ * {@link #user}, {@link #key}, {@link #knownHosts}, {@link #jump}, {@link #reachedAt} and {@link #logins} go before them.
  *
  * <p>Connecting is tried three times, to a jump host too, the rest not at all. A host that goes silent is noticed within five
  * {@link #keepAlive keepAlives}, 25 seconds unless set otherwise.
@@ -86,6 +91,7 @@ public final class Ssh implements Transport {
     public Ssh user(String user) {
         return with(s -> {
             s.user = name("user", user);
+            s.userGiven = true;
             s.userOverConfig = !s.config.isEmpty();
         });
     }
@@ -129,7 +135,9 @@ public final class Ssh implements Transport {
     public Ssh config(Path file) {
         return with(s -> {
             s.config = ConfigLine.read(Settings.expand(file));
+            s.configGiven = true;
             s.userOverConfig = false;
+            s.knownHostsOverConfig = false;
             s.usualKeys = true;
         });
     }
@@ -140,17 +148,19 @@ public final class Ssh implements Transport {
      */
     public Ssh logins(Inventory inventory) {
         var logins = new HashMap<>(settings.hosts);
+        var common = with(s -> s.inventoryGiven = true);
         for (var host : inventory.hosts()) {
             var login = inventory.user(host).map(this::user).orElse(this);
             login = inventory.keyFile(host).map(login::key).orElse(login);
             login = inventory.becomesRoot(host) && settings.elevation.equals(Elevation.NONE) ? login.sudo() : login;
             var other = inventory.loginAddress(host);
             login = other.isPresent() ? login.reachedAt(host.address(), other.get()) : login;
-            login = new Ssh(login.settings, config, background, configured); // so that all share their jump hosts
+            login = new Ssh(
+                    login.settings, config, background, common.configured); // so that all share their jump hosts
             logins.putIfAbsent(host.name(), login);
             logins.putIfAbsent(Address.canonical(host.address()), login); // for a node of another name
         }
-        return with(s -> s.hosts = Map.copyOf(logins));
+        return common.with(s -> s.hosts = Map.copyOf(logins));
     }
 
     /**
@@ -232,9 +242,13 @@ public final class Ssh implements Transport {
         return with(s -> s.elevation = Elevation.sudo(line(password)));
     }
 
-    /** Looks for host keys in these files instead of OpenSSH's. A file that is not there is empty. */
+    /** Looks for host keys in these files instead of OpenSSH's. A file that is not there is empty. After {@link #config}, they go before those that it names. */
     public Ssh knownHosts(Path... files) {
-        return with(s -> s.knownHosts = Stream.of(files).map(Settings::expand).toList());
+        return with(s -> {
+            s.knownHosts = Stream.of(files).map(Settings::expand).toList();
+            s.knownHostsGiven = true;
+            s.knownHostsOverConfig = true;
+        });
     }
 
     /**
@@ -269,20 +283,22 @@ public final class Ssh implements Transport {
      *
      * @return for each host whose key is neither known nor pinned, the two arguments of {@code pin}: the address, and the fingerprint with
      *     the key's type
-     * @throws TransportException if a host does not answer, its key has changed, or a jump host's key is unknown
+     * @throws TransportException if a host that is neither leaving nor out for repair does not answer, its key has changed, or a jump host's key is unknown
      */
     public Map<String, String> unknownHostKeys(Cluster cluster) throws InterruptedException {
-        var unknown = new LinkedHashMap<String, String>();
-        for (var host : cluster.hosts()) {
-            var login = loginOf(host, cluster).configured(host, cluster.dnsName(host)).settings;
-            var reached = login.reached(host, cluster.dnsName(host));
-            var known =
-                    KnownHosts.name(reached.known().address(), reached.known().port());
-            new Dial(login, config, reached, background)
-                    .unknownKey(login.jump == null ? null : login.jump.take())
-                    .ifPresent(key -> unknown.put(known, key.fingerprint() + " (" + key.type() + ")"));
-        }
-        return Collections.unmodifiableMap(unknown);
+        return UnknownHostKeys.of(
+                cluster, host -> resolved(host, () -> loginOf(host, cluster)).settings, config, background);
+    }
+
+    /**
+     * Reads the keys, known hosts, configuration and inventory that this value and the definition name. No host is contacted, and no
+     * passphrase is needed.
+     *
+     * @return the warnings
+     * @throws InvalidClusterException if a file cannot be used
+     */
+    public List<Problem> check(Cluster cluster) {
+        return LoginFiles.warnings(cluster, host -> loginOf(host, cluster));
     }
 
     /**
@@ -346,39 +362,46 @@ public final class Ssh implements Transport {
                     host.name(),
                     "there are logins by pool, but the host's pool is unknown without its cluster: call connect(host, cluster), also from a transport that wraps Ssh");
         }
-        return login.orElse(this).open(host, Optional.empty(), settings.handover);
+        return open(
+                resolved(host, () -> login.orElse(this).configured(host, Optional.empty())), host, Optional.empty());
     }
 
     /** Connects to the address that the cluster has for the host. If that comes from a DNS name, the host's key must be known by the name. */
     @Override
     public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
-        return loginOf(host, cluster).open(host, cluster.dnsName(host), settings.handover);
+        return open(resolved(host, () -> loginOf(host, cluster)), host, cluster.dnsName(host));
     }
 
-    private Ssh loginOf(Host host, Cluster cluster) {
-        return settings.loginOf(host, cluster.dnsName(host))
+    private Settings loginOf(Host host, Cluster cluster) {
+        var dnsName = cluster.dnsName(host);
+        var given = settings.loginOf(host, dnsName)
                 .or(() -> cluster.node(host).pool().map(Pool::name).map(settings.pools::get))
                 .orElse(this);
+        var defined = SshLogin.of(cluster, host);
+        return defined.isEmpty()
+                ? given.configured(host, dnsName)
+                : given.configured.in(cluster).of(given.settings, defined, host, dnsName);
     }
 
-    private Ssh configured(Host host, Optional<String> dnsName) {
+    private Settings configured(Host host, Optional<String> dnsName) {
+        return settings.config.isEmpty() ? settings : configured.of(settings, host, dnsName);
+    }
+
+    private Ssh resolved(Host host, Supplier<Settings> login) {
         try {
-            return settings.config.isEmpty()
-                    ? this
-                    : new Ssh(configured.of(settings, host, dnsName), config, background);
-        } catch (IllegalArgumentException e) {
+            return new Ssh(login.get(), config, background);
+        } catch (IllegalArgumentException | InvalidClusterException e) {
             throw new TransportException(Kind.REFUSED, host.name(), String.valueOf(e.getMessage()));
         }
     }
 
-    private Connection open(Host host, Optional<String> dnsName, boolean handover) throws InterruptedException {
-        return new ShellConnection(
-                        configured(host, dnsName).reach(host, dnsName), settings.elevation.in(settings.wording))
-                .handingOn(handover && settings.handover);
+    private Connection open(Ssh login, Host host, Optional<String> dnsName) throws InterruptedException {
+        return new ShellConnection(login.reach(host, dnsName), login.settings.elevation.in(login.settings.wording))
+                .handingOn(settings.handover && login.settings.handover);
     }
 
     SshShell reach(Host host) throws InterruptedException {
-        return configured(host, Optional.empty()).reach(host, Optional.empty());
+        return resolved(host, () -> configured(host, Optional.empty())).reach(host, Optional.empty());
     }
 
     /** Connects and logs in, as often as it may be tried. */

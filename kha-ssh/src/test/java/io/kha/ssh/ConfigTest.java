@@ -34,6 +34,9 @@ class ConfigTest extends WithSshd {
     static Stream<String> configurations() {
         return Stream.of(
                 "# nothing",
+                "Host m1\n HostName 10.0.0.11\nHost 10.0.0.*\n User ops\n ProxyJump b\nMatch final all\n ForwardX11 no",
+                "Match final host m1\n HostName late\n User last\n IdentityFile /keys/a\nMatch !final\n Port 30",
+                "Match canonical all\n User never",
                 "Host m1\n  HostName 10.0.0.1\n  User ops\n  Port 2222",
                 "Host *\n User first\nHost m1\n User second\n Port 23",
                 "User top\nHost m1\n User below",
@@ -131,6 +134,17 @@ class ConfigTest extends WithSshd {
         assertThrows(IllegalArgumentException.class, () -> Ssh.as(ME).config(folder.resolve("absent")));
         var wide = Files.writeString(folder.resolve("wide"), "User ops\r\n", StandardCharsets.UTF_16);
         assertEquals("ops", new HostConfig(ConfigLine.read(wide), "m1", ME, null).user());
+    }
+
+    @Test
+    void what_ssh_refuses_is_refused_and_all_its_keywords_are_known() throws Exception {
+        for (var text : List.of("Host m1\n HostNmae 10.0.0.12\n Usr ops", "Host other\n Usr ops", "\nUser two words")) {
+            var file = config(text);
+            Sshd.run(255, "ssh", "-G", "-F", file.toString(), "m1");
+            var refusal = assertThrows(IllegalArgumentException.class, () -> ConfigLine.read(file));
+            assertTrue(refusal.getMessage().startsWith(file + ", line 2: "), refusal::getMessage);
+        }
+        ConfigLine.read(config(Sshd.run(0, "ssh", "-G", "-T", "-F", config("").toString(), "m1")));
     }
 
     @Test

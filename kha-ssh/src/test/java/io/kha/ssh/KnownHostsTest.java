@@ -25,7 +25,7 @@ class KnownHostsTest {
 
     private long lines(byte[] file, String address, Mark mark) throws IOException {
         Path path = Files.write(folder.resolve("known_hosts"), file);
-        return KnownHosts.read(List.of(path)).of(address, 22, mark).size();
+        return KnownHosts.read(List.of(path), address, 22).of(address, 22, mark).size();
     }
 
     @Test

@@ -32,7 +32,7 @@ final class Corrections {
                         ? address
                         : findings.syntax(
                                 Remedy.HOST_PORT, address, port, address.contains(":") ? '"' + address + '"' : address))
-                + (parts.group("user") == null ? "" : ", and give the user " + Remedy.USER.in(findings.wording));
+                + (parts.group("user") == null ? "" : ", and give the user " + findings.syntax(Remedy.USER));
     }
 
     static String vip(String text) {

@@ -29,6 +29,7 @@ public final class Validation {
                 new NameCheck(),
                 new VersionCheck(),
                 new HostCheck(),
+                new SshCheck(),
                 new EtcdCheck(),
                 new ExistingEtcdCheck(now),
                 new EndpointCheck(),

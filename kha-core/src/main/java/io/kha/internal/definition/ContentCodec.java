@@ -183,8 +183,9 @@ record ContentCodec<T>(
         context.error(
                 secret,
                 "secrets are not allowed in a definition",
-                "write where the secret is, {file: PATH} or {env: NAME}, and replace the secret if others could read"
-                        + " the definition");
+                "write where the secret is, "
+                        + (secret.where().endsWith("ssh.key") ? "the path of its file" : "{file: PATH} or {env: NAME}")
+                        + ", and replace the secret if others could read the definition");
     }
 
     private static Optional<byte[]> bytes(String kind, String name, Value value, ReadContext context) {

@@ -1,13 +1,16 @@
 package io.kha.internal.definition;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.SshLogin;
 import io.kha.Wording;
 import io.kha.internal.model.Draft;
 import io.kha.internal.util.SecretRule;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +23,7 @@ public final class DefinitionText {
     private final ReadContext context;
 
     private DefinitionText(Cluster.Builder builder, ReadContext context) {
-        this.builder = builder;
+        this.builder = builder.ssh(common -> common.hosts(context.logins));
         this.context = context;
     }
 
@@ -92,6 +95,32 @@ public final class DefinitionText {
     }
 
     private static Map<String, Object> document(Draft cluster, SecretReferences references) {
-        return Settings.CLUSTER.write(cluster, "", references);
+        return Settings.CLUSTER.write(
+                cluster,
+                "",
+                new WithLogins(references, new HashMap<>(cluster.ssh().hosts())));
+    }
+
+    /** Gives each host its login where it is first named. */
+    private record WithLogins(SecretReferences references, Map<String, SshLogin> left) implements SecretReferences {
+        @Override
+        public Map<String, String> of(String where) {
+            return references.of(where);
+        }
+
+        @Override
+        public String path(String where, String absolute) {
+            return references.path(where, absolute);
+        }
+
+        @Override
+        public boolean withholds() {
+            return references.withholds();
+        }
+
+        @Override
+        public SshLogin login(Host host) {
+            return Objects.requireNonNullElse(left.remove(host.name()), SshLogin.defaults());
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.Host;
+import io.kha.internal.definition.HostSettings.Entry;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -15,12 +16,26 @@ import java.util.stream.IntStream;
  *
  * @param list reads and writes single hosts
  */
-record HostsCodec(ListCodec<Host> list) implements Codec<List<Host>> {
+record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
     private static final String ADDRESS = "address";
     private static final String NAME = "name";
 
     @Override
     public Optional<List<Host>> read(Value value, String example, ReadContext context) {
+        var entries = entries(value, example, context);
+        for (var entry : entries.orElse(List.of())) {
+            var host = entry.host();
+            // An address alone may stand for a host that has its name in another list.
+            var word = host.equals(Host.of(host.address())) ? host.address() : host.name();
+            if (!entry.ssh().isEmpty()
+                    && !context.logins.computeIfAbsent(word, any -> entry.ssh()).equals(entry.ssh())) {
+                context.error(value, Shown.plain(word) + " has two different logins", "give it ssh in one place only");
+            }
+        }
+        return entries.map(all -> all.stream().map(Entry::host).toList());
+    }
+
+    private Optional<List<Entry>> entries(Value value, String example, ReadContext context) {
         if (!(value instanceof Value.Items given)) {
             return list.read(value, example, context);
         }
@@ -123,7 +138,12 @@ record HostsCodec(ListCodec<Host> list) implements Codec<List<Host>> {
 
     @Override
     public Object write(List<Host> hosts, String where, SecretReferences references) {
-        return list.write(hosts, where, references);
+        return list.write(
+                hosts.stream()
+                        .map(host -> new Entry(host, references.login(host)))
+                        .toList(),
+                where,
+                references);
     }
 
     @Override

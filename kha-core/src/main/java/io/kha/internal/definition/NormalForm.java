@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A definition as a cluster's history has it. Equal definitions have equal forms, whatever their layout and wherever their folder is.
+ * A definition as a cluster's history has it. Equal definitions have equal forms, whatever their layout and logins, and wherever their folder is.
  *
  * @param yaml the settings that differ from their defaults. Paths and references are as the document had them, and {@link #WITHHELD}
  *     stands for each plain value that looks secret
@@ -40,7 +40,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
 
     /** The form of a cluster whose charts are in this inventory. */
     public static NormalForm of(Cluster cluster, Inventory inventory) {
-        var draft = Draft.of(cluster);
+        var draft = Draft.of(cluster).withoutLogins();
         var named = draft.withHosts(host -> cluster.dnsName(host)
                 .map(name -> new Host(host.name(), name, host.port()))
                 .orElse(host));

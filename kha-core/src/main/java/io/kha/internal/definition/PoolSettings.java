@@ -74,7 +74,14 @@ final class PoolSettings {
                     "Whether the pool's workers keep their version of Kubernetes in upgrades. Default: holdWorkers of maintenance.",
                     Scalars.SWITCH,
                     Pool::holdVersion,
-                    Pool::holdVersion);
+                    Pool::holdVersion)
+            .key(
+                    "ssh",
+                    "{user: ubuntu}",
+                    "In what the login of the pool's hosts differs from the cluster's.",
+                    SshSettings.OF_POOL,
+                    Pool::ssh,
+                    (pool, ssh) -> pool.ssh(before -> ssh));
 
     static final Codec<List<Pool>> POOLS = new ListCodec<>(new SectionCodec<>(POOL));
 

@@ -2,6 +2,7 @@ package io.kha.internal.definition;
 
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.SshLogin;
 import io.kha.Wording;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ final class ReadContext {
 
     private record Found(Position position, Problem problem) {}
 
+    final Map<String, SshLogin> logins = new HashMap<>(); // of single hosts
     final Wording wording;
     final Sources sources = new Sources(new HashMap<>(), new HashMap<>());
     final Purpose purpose;

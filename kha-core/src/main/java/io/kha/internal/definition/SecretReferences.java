@@ -1,5 +1,7 @@
 package io.kha.internal.definition;
 
+import io.kha.Host;
+import io.kha.SshLogin;
 import java.util.Map;
 
 /** Returns what to write into a document instead of a secret. */
@@ -11,6 +13,11 @@ public interface SecretReferences {
     /** Returns what to write for a path of this machine. */
     default String path(String where, String absolute) {
         return absolute;
+    }
+
+    /** Returns the login to write at this mention of a host. */
+    default SshLogin login(Host host) {
+        return SshLogin.defaults();
     }
 
     /** Whether a text with secrets is written as {@link NormalForm#WITHHELD}. Otherwise it is refused. */

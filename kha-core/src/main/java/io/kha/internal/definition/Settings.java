@@ -248,7 +248,14 @@ final class Settings {
                     "Builds the cluster from binaries as systemd units. Default: kubeadm makes the cluster.",
                     new SectionCodec<>(BinariesSettings.BINARIES),
                     Draft::binaries,
-                    Cluster.Builder::binaries);
+                    Cluster.Builder::binaries)
+            .key(
+                    "ssh",
+                    "{user: ops, key: ~/.ssh/id_ed25519}",
+                    "How kha logs in to the hosts. A change of it changes no host and no plan.",
+                    SshSettings.OF_CLUSTER,
+                    draft -> draft.ssh().hosts(Map.of()),
+                    (builder, ssh) -> builder.ssh(before -> ssh));
 
     private Settings() {}
 

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /** Reports unknown keys, with the known key that was probably meant, or the place where the key belongs. */
 final class UnknownKeys {
     private static final Pattern LOGIN = Pattern.compile(
-            "(?i)user(name)?|login|password|(private)?_?key(file)?|identityfile|sudo|ssh(?!_?port).*|ansible_user");
+            "(?i)user(name)?|login|jump|bastion|knownhosts|(private)?_?key(file)?|identityfile|ssh(?!_?port).*|ansible_user");
+    private static final Pattern PASSWORD = Pattern.compile("(?i)(ssh|sudo)?_?pass(word|phrase)");
     private static final Pattern NEGATION = Pattern.compile("^(un|no|min|max)(Un)?|(On|Off)$|(?<=with)out");
 
     private UnknownKeys() {}
@@ -53,7 +54,7 @@ final class UnknownKeys {
                         .filter(remedy -> name.equals("version") && known.contains("chart")))
                 .or(() -> Optional.of("remove the key: mtu is only for the bridge")
                         .filter(remedy -> name.equals("mtu") && given.where().equals("network")))
-                .or(() -> parent(name, given, context))
+                .or(() -> parent(name, given, known.contains("ssh"), context))
                 .or(() -> nearest(name, known)
                         .filter(key -> near.isEmpty() && distance(name, key) <= 1)
                         .map(key -> "merge it into " + key + ", which is there already"))
@@ -67,7 +68,7 @@ final class UnknownKeys {
     }
 
     /** Returns the place where a key of this name is known. Prefers a mapping just above the key, which is mostly an error of indentation. */
-    private static Optional<String> parent(String name, Value.Fields given, ReadContext context) {
+    private static Optional<String> parent(String name, Value.Fields given, boolean takesLogin, ReadContext context) {
         if (given.where().isEmpty() && name.matches("extend|(include|import|inherit|base)s?")) {
             return Optional.of("write " + Layers.EXTENDS);
         }
@@ -86,13 +87,24 @@ final class UnknownKeys {
         if (!before.isEmpty()) {
             return Optional.of("move " + name + " under " + before.get(before.size() - 1));
         }
-        if (LOGIN.matcher(name).matches()
-                && (given.where().isEmpty() || given.where().endsWith("]"))) {
-            return Optional.of("remove the key: " + Remedy.LOGIN.in(context.wording));
+        boolean inLogin = given.where().matches("(.*\\.)?ssh");
+        if ((inLogin || takesLogin) && PASSWORD.matcher(name).matches()) {
+            return Optional.of("remove the key, and give passwords " + Remedy.PASSWORDS.in(context.wording));
+        }
+        if ((inLogin || takesLogin) && name.equals("sudo")) {
+            return Optional.of("remove the key: a user other than root always uses sudo");
+        }
+        if (takesLogin && LOGIN.matcher(name).matches()) {
+            return Optional.of(
+                    "write the login here as ssh: {user: NAME, key: FILE}, which also takes port, jump and knownHosts");
+        }
+        if (inLogin && name.matches("address|config|inventory")) {
+            return Optional.of(
+                    "move " + name + " under ssh " + (name.equals("address") ? "of a host" : "at the top level"));
         }
         // In another section, a key of the same name is about something else.
         var near = parents.stream()
-                .filter(parent -> !parent.isEmpty())
+                .filter(parent -> !parent.isEmpty() && !parent.endsWith(".ssh"))
                 .filter(parent -> !parent.equals(
                         given.where().replaceFirst("\\[[0-9]+]$", ""))) // another kind of item has the key
                 .filter(parent -> within(parent, given.where()) || within(given.where(), parent))

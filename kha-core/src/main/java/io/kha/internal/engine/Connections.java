@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.SshLogin;
 import io.kha.internal.handover.Handover;
 import io.kha.internal.util.FailLate;
 import io.kha.step.Fleet;
@@ -265,8 +266,16 @@ public final class Connections implements AutoCloseable {
 
     /** Sets the cluster whose hosts are connected to from now on. */
     void use(Cluster cluster) {
+        var before = this.cluster;
         this.cluster = cluster;
         log.use(cluster);
+        // With another login, the same private address may be another machine.
+        for (var host : List.copyOf(connections.keySet())) {
+            if (before != null && !SshLogin.of(before, host).equals(SshLogin.of(cluster, host))) {
+                drop(Fleet.API);
+                drop(host);
+            }
+        }
     }
 
     /** Lets the hosts hand files on until {@link #release()}, which ends their servers. */

@@ -21,6 +21,7 @@ import io.kha.Pki;
 import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.ServiceProxy;
+import io.kha.SshLogin;
 import io.kha.Version;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -65,7 +66,8 @@ public record Draft(
         List<String> outForRepair,
         Maintenance maintenance,
         @Nullable Hardening hardening,
-        @Nullable Binaries binaries) {
+        @Nullable Binaries binaries,
+        SshLogin ssh) {
 
     private static final VarHandle OF_CLUSTER = field("draft", Draft.class);
 
@@ -115,6 +117,30 @@ public record Draft(
         next.dnsDomain = dnsDomain.strip().toLowerCase(Locale.ROOT);
         next.leaving = normalised(leaving, change);
         next.outForRepair = outForRepair.stream().map(this::hostName).distinct().toList();
+        next.ssh = ssh.hosts().isEmpty() ? ssh : ssh.hosts(loginsByName());
+        return next.draft();
+    }
+
+    /** Names stay when DNS names are resolved. A second, different login of a host keeps its word, for the checks to find. */
+    private Map<String, SshLogin> loginsByName() {
+        var known = among(normalised(Lists.concat(hosts(), leaving), host -> host));
+        var logins = new LinkedHashMap<>(ssh.hosts());
+        ssh.hosts().forEach((word, login) -> {
+            var name = known.apply(Host.of(Ip.canonical(word))).name();
+            if (logins.getOrDefault(name, login).equals(login)) {
+                logins.remove(word);
+                logins.put(name, login);
+            }
+        });
+        logins.values().removeIf(SshLogin::isEmpty);
+        return logins;
+    }
+
+    /** The definition as it is the same for everybody, however they reach its hosts. */
+    public Draft withoutLogins() {
+        var next = new MutableDraft(this);
+        next.ssh = SshLogin.defaults();
+        next.pools = pools.stream().map(pool -> pool.ssh(own -> next.ssh)).toList();
         return next.draft();
     }
 

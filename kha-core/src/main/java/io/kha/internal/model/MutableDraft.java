@@ -20,6 +20,7 @@ import io.kha.Pki;
 import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.ServiceProxy;
+import io.kha.SshLogin;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -55,6 +56,7 @@ public final class MutableDraft {
     public Maintenance maintenance = Maintenance.defaults();
     public @Nullable Hardening hardening;
     public @Nullable Binaries binaries;
+    public SshLogin ssh = SshLogin.defaults();
 
     MutableDraft(String name) {
         this.name = name;
@@ -89,6 +91,7 @@ public final class MutableDraft {
         maintenance = draft.maintenance();
         hardening = draft.hardening();
         binaries = draft.binaries();
+        ssh = draft.ssh();
     }
 
     public void changeDownloads(UnaryOperator<Downloads> change) {
@@ -125,6 +128,7 @@ public final class MutableDraft {
                 outForRepair,
                 maintenance,
                 hardening,
-                binaries);
+                binaries,
+                ssh);
     }
 }

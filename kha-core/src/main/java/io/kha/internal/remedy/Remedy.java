@@ -59,10 +59,8 @@ public enum Remedy {
     SECRETS(", or provide them with Definition.read(file, name -> ...)", ""),
 
     // Logins
-    USER("to Ssh.as in the program", "with --user"),
-    LOGIN(
-            "the program sets the login for the hosts, with Ssh.as(user).key(file)",
-            "give the login with --user and --key"),
+    USER("to Ssh.as in the program", "as `ssh: {user: NAME}`"),
+    PASSWORDS("to Ssh in the program", "in KHA_SSH_PASSWORD, KHA_SSH_PASSPHRASE or KHA_SUDO_PASSWORD"),
     SUDO("Ssh.as(user).sudo()", "--user NAME"),
     SUDO_PASSWORD("set one", "set KHA_SUDO_PASSWORD"),
     CREDENTIALS(
@@ -74,10 +72,8 @@ public enum Remedy {
     PIN(".pin(\"%s\", \"%s\")", "--pin %s=%s"),
     PASSWORDS_AND_JUMPS(
             "set passwords and jump hosts in Ssh",
-            "set KHA_SSH_PASSWORD and KHA_SUDO_PASSWORD, and name jump hosts by --ssh-config"),
-    REACHED_AT(
-            "tell Ssh where to reach it: .reachedAt(\"%s\", \"%s\")",
-            "give --ssh-config a file with `Host %s` and `HostName %s`"),
+            "set KHA_SSH_PASSWORD and KHA_SUDO_PASSWORD, and name jump hosts in `ssh.jump`"),
+    REACHED_AT("tell Ssh where to reach it: .reachedAt(\"%s\", \"%s\")", "give it `ssh: {address: \"%2$s\"}`"),
 
     // Settings that plans and operations name
     LEAVING(".leaving(..)", "`leaving`"),

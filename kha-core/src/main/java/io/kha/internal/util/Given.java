@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Makes unmodifiable copies of a caller's values. A null is refused with the name of the setting. Lists and maps of strings keep the
@@ -18,6 +19,12 @@ import java.util.TreeMap;
  */
 public final class Given {
     private Given() {}
+
+    /** A builder after a caller's changes. */
+    public static <B> B changed(B builder, Consumer<? super B> change) {
+        change.accept(builder);
+        return builder;
+    }
 
     /** A text without the blanks around it. */
     public static String word(String name, String value) {

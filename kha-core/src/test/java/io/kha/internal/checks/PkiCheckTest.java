@@ -101,7 +101,8 @@ class PkiCheckTest {
                                 draft.outForRepair(),
                                 draft.maintenance(),
                                 null,
-                                null),
+                                null,
+                                draft.ssh()),
                         findings);
         return findings.all();
     }

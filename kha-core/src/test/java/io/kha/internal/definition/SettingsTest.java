@@ -46,6 +46,7 @@ class SettingsTest {
             "Pool.mergeKubelet", // kubelet
             "Pool.mergeKubeletArgs", // kubeletArgs
             "Pool.mergeLabels", // labels
+            "SshLogin.forHost", // ssh of a host
             "Dns.zone", // zones
             "Downloads.site", // sites
             "Downloads.version", // versions
@@ -86,6 +87,7 @@ class SettingsTest {
             Maintenance.class,
             io.kha.Gate.class,
             io.kha.Dns.class,
+            io.kha.SshLogin.class,
             Pool.class,
             Authority.class);
 

@@ -1,0 +1,196 @@
+package io.kha;
+
+import io.kha.internal.definition.Environment;
+import io.kha.internal.util.Copyable;
+import io.kha.internal.util.Given;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * How a definition's hosts are reached, which {@code io.kha.ssh.Ssh} follows. It has no secret, and is in no plan, history or backup.
+ * Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built, but no file is read then.
+ *
+ * <pre>{@code
+ * c.ssh(s -> s.user("ops").key(Path.of("~/.ssh/prod")).forHost("w1", h -> h.address("203.0.113.21")))
+ * }</pre>
+ */
+public final class SshLogin {
+    private final Values values;
+
+    private static final class Values extends Copyable<Values> {
+        Optional<String> user = Optional.empty();
+        Optional<Path> key = Optional.empty();
+        Optional<Integer> port = Optional.empty();
+        Optional<String> jump = Optional.empty();
+        Optional<Path> knownHosts = Optional.empty();
+        Optional<String> address = Optional.empty();
+        Optional<Path> config = Optional.empty();
+        Optional<Path> inventory = Optional.empty();
+        Map<String, SshLogin> hosts = Map.of();
+
+        List<Object> all() {
+            return List.of(user, key, port, jump, knownHosts, address, config, inventory, hosts);
+        }
+    }
+
+    private SshLogin(Values values) {
+        this.values = values;
+    }
+
+    private SshLogin with(Consumer<Values> change) {
+        return new SshLogin(values.with(change));
+    }
+
+    /** Returns a login without settings. */
+    public static SshLogin defaults() {
+        return new SshLogin(new Values());
+    }
+
+    /** Returns all that a definition says of a host's login: each setting is the host's own, or else its pool's, or else the cluster's. */
+    public static SshLogin of(Cluster cluster, Host host) {
+        var common = cluster.ssh()
+                .overriddenBy(cluster.node(host).pool().map(Pool::ssh).orElse(defaults()));
+        return common.with(v -> v.port = v.port.filter(any -> host.port() == 22))
+                .overriddenBy(cluster.ssh().hosts().getOrDefault(host.name(), defaults()));
+    }
+
+    private SshLogin overriddenBy(SshLogin first) {
+        return with(v -> {
+            v.user = first.user().or(this::user);
+            v.key = first.key().or(this::key);
+            v.port = first.port().or(this::port);
+            v.jump = first.jump().or(this::jump);
+            v.knownHosts = first.knownHosts().or(this::knownHosts);
+            v.address = first.address().or(this::address);
+            v.hosts = Map.of();
+        });
+    }
+
+    /** Sets the user on the hosts. One other than root becomes root by sudo. */
+    public SshLogin user(String user) {
+        return with(v -> v.user = Optional.of(Given.word("user", user)));
+    }
+
+    /** The user, if set. */
+    public Optional<String> user() {
+        return values.user;
+    }
+
+    /** Sets the file of a private key. */
+    public SshLogin key(Path key) {
+        return with(v -> v.key = Optional.of(absolute("key", key)));
+    }
+
+    /** The private key's file, if set. */
+    public Optional<Path> key() {
+        return values.key;
+    }
+
+    /** Sets the port to connect to. A host's own {@link Host#port()} goes before that of its pool's or cluster's login. */
+    public SshLogin port(int port) {
+        return with(v -> v.port = Optional.of(port));
+    }
+
+    /** The port, if set. */
+    public Optional<Integer> port() {
+        return values.port;
+    }
+
+    /** Sets the jump hosts as {@code ssh -J} takes them, such as {@code ops@203.0.113.5:2222}, or {@code none}. */
+    public SshLogin jump(String jump) {
+        return with(v -> v.jump = Optional.of(Given.word("jump", jump)));
+    }
+
+    /** The jump hosts, if set. */
+    public Optional<String> jump() {
+        return values.jump;
+    }
+
+    /** Sets the file with the hosts' keys, in place of OpenSSH's files. */
+    public SshLogin knownHosts(Path knownHosts) {
+        return with(v -> v.knownHosts = Optional.of(absolute("knownHosts", knownHosts)));
+    }
+
+    /** The file with the hosts' keys, if set. */
+    public Optional<Path> knownHosts() {
+        return values.knownHosts;
+    }
+
+    /** Sets the address or DNS name to connect to, if it is not the one in the cluster. Only for a host. */
+    public SshLogin address(String address) {
+        return with(v -> v.address = Optional.of(Given.word("address", address)));
+    }
+
+    /** The address to connect to, if set. */
+    public Optional<String> address() {
+        return values.address;
+    }
+
+    /** Sets a configuration of OpenSSH that gives what is set nowhere else. Only for the whole cluster. */
+    public SshLogin config(Path config) {
+        return with(v -> v.config = Optional.of(absolute("config", config)));
+    }
+
+    /** The configuration of OpenSSH, if set. */
+    public Optional<Path> config() {
+        return values.config;
+    }
+
+    /** Sets an inventory of Ansible that gives the users, keys, ports and addresses that are not set here. Only for the whole cluster. */
+    public SshLogin inventory(Path inventory) {
+        return with(v -> v.inventory = Optional.of(absolute("inventory", inventory)));
+    }
+
+    /** The inventory, if set. */
+    public Optional<Path> inventory() {
+        return values.inventory;
+    }
+
+    /** Changes the login of one host, also a leaving one, given by its name or address. Only for the whole cluster. */
+    public SshLogin forHost(String host, UnaryOperator<SshLogin> change) {
+        var word = Given.word("host", host);
+        return hosts(Given.plus(values.hosts, word, change.apply(values.hosts.getOrDefault(word, defaults()))));
+    }
+
+    /** Replaces all logins of {@link #forHost}. */
+    public SshLogin hosts(Map<String, SshLogin> hosts) {
+        return with(v -> v.hosts = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(hosts))));
+    }
+
+    /** The logins of single hosts. A {@link Cluster} has them by the hosts' names. */
+    public Map<String, SshLogin> hosts() {
+        return values.hosts;
+    }
+
+    /** Whether nothing is set. */
+    public boolean isEmpty() {
+        return equals(defaults());
+    }
+
+    private static Path absolute(String name, Path file) {
+        return Environment.expanded(Objects.requireNonNull(file, name)).toAbsolutePath();
+    }
+
+    @Override
+    public boolean equals(Object o) {
+        return o instanceof SshLogin other && values.all().equals(other.values.all());
+    }
+
+    @Override
+    public int hashCode() {
+        return values.all().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "login" + user().map(" as "::concat).orElse("")
+                + address().map(" at "::concat).orElse("");
+    }
+}

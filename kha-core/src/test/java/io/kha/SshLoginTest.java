@@ -1,0 +1,68 @@
+package io.kha;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SshLoginTest {
+    private static final String BASE =
+            "name: prod\nkubernetes: 1.36.2\nnetwork: {bridge: 10.244.0.0/16}\nmasters: [10.0.0.11]\n";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aHostGoesBeforeItsPoolAndTheCluster_andAllIsWrittenBack() throws IOException {
+        var cluster = Definition.read(Files.writeString(folder.resolve("cluster.yaml"), BASE + """
+                ssh: {user: ops, key: ~/id, port: 23, knownHosts: known}
+                workers: [{name: w1, address: 10.0.0.21}, {name: w2, address: w2.example.org, port: 24}]
+                pools: [{name: gpu, ssh: {user: gpu, jump: gate}, hosts: [{address: 10.0.0.21, ssh: {user: own}}, w2]}]
+                leaving: [{address: "10.0.0.[31:32]", ssh: {port: 25}}]
+                """));
+        var top = SshLogin.defaults().user("ops").key(Path.of("~/id")).knownHosts(folder.resolve("known"));
+        assertEquals(top.port(23), SshLogin.of(cluster, cluster.masters().get(0)));
+        assertEquals(top.port(23).user("own").jump("gate"), SshLogin.of(cluster, cluster.host("w1")));
+        assertEquals(top.user("gpu").jump("gate"), SshLogin.of(cluster, cluster.host("w2")));
+        assertEquals(top.port(25), SshLogin.of(cluster, cluster.leaving().get(1)));
+        assertEquals(cluster, Definition.parse(Definition.toYaml(cluster)));
+        assertEquals(cluster, Definition.parse(Definition.toJson(cluster)));
+
+        var named = cluster.with(c -> c.ssh(s -> s.forHost("w2.example.org", h -> h.address("203.0.113.2"))));
+        var resolved = Resolution.of(named, name -> List.of("10.0.0.22"));
+        assertEquals(
+                Optional.of("203.0.113.2"),
+                SshLogin.of(resolved, resolved.host("w2")).address());
+        assertThrows(
+                InvalidClusterException.class, () -> cluster.with(c -> c.ssh(s -> s.forHost("w9", h -> h.port(1)))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ssh: {password: hunter2} | give passwords to Ssh
+            ssh: {jump: "ops:hunter2@gate"} | ssh.jump: this is not a jump host
+            ssh: {key: "-----BEGIN PRIVATE KEY----- hunter2"} | the path of its file
+            ssh: {key: LS0tLS1CRUdJTihunter2} | a private key itself
+            ssh: {address: 203.0.113.1} | under ssh of a host
+            pools: [{name: a, hosts: [10.0.0.21], ssh: {config: a}}] | at the top level
+            workers: [{address: 10.0.0.21, ssh: {port: 0}}] | workers[0].ssh.port: 0 is not a port
+            workers: [{address: 10.0.0.21, ssh: {address: "a:22"}}] | without a user, a port
+            workers: [{address: "10.0.0.[21:22]", ssh: {address: a}}] | at the same address and port
+            workers: [{address: w, ssh: {port: 1}}];pools: [{name: a, hosts: [{address: w, ssh: {port: 2}}]}] | two different logins
+            workers: [{name: v, address: w, ssh: {port: 1}}];pools: [{name: a, hosts: [{address: w, ssh: {port: 2}}]}] | has another
+            """)
+    void aMistakeIsNamed_andNoSecretRepeated(String lines, String words) {
+        var said = assertThrows(InvalidClusterException.class, () -> Definition.parse(BASE + lines.replace(';', '\n')))
+                .getMessage();
+        assertTrue(said.contains(words) && !said.contains("hunter2"), said);
+    }
+}

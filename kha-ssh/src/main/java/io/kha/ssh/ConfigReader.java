@@ -1,0 +1,153 @@
+package io.kha.ssh;
+
+import io.kha.internal.util.Shown;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Reads one configuration of OpenSSH with the files that it includes, and refuses the lines that ssh refuses. The limits are for all files together. */
+final class ConfigReader {
+    private static final Pattern LINE = Pattern.compile("(?s)([^\\s=]+)\\s*=?\\s*(.*)");
+    private static final Pattern ONE_VALUE =
+            Pattern.compile("hostname|user|port|identityfile|identityagent|hostkeyalias|certificatefile");
+
+    /** Also those that ssh only tolerates, and those of vendors' builds. */
+    private static final List<String> KEYWORDS = List.of("""
+            addkeystoagent addressfamily afstokenpassing applemultipath batchmode bindaddress bindinterface canonicaldomains
+            canonicalizefallbacklocal canonicalizehostname canonicalizemaxdots canonicalizepermittedcnames casignaturealgorithms
+            certificatefile challengeresponseauthentication channeltimeout checkhostip cipher ciphers clearallforwardings compression
+            compressionlevel connectionattempts connecttimeout controlmaster controlpath controlpersist dsaauthentication dynamicforward
+            enableescapecommandline enablesshkeysign escapechar exitonforwardfailure fallbacktorsh fingerprinthash
+            forkafterauthentication forwardagent forwardx11* gatewayports globalknownhostsfile* gssapi* hashknownhosts host hostbased*
+            hostkeyalgorithms hostkeyalias hostname hpn* identitiesonly identityagent identityfile identityfile2 ignoreunknown include
+            ipqos kbdinteractive* keepalive kerberos* kex* knownhostscommand localcommand localforward loglevel logverbose macs match
+            nohostauthentication* none* numberofpasswordprompts obscurekeystroketiming passwordauthentication permitlocalcommand
+            permitremoteopen pkcs11provider port preferredauthentications protocol protocolkeepalives proxycommand proxyjump
+            proxyusefdpass pubkey* refuseconnection rekeylimit remotecommand remoteforward requesttty requiredrsasize revokedhostkeys
+            rhosts* rsa* securitykeyprovider sendenv serveralivecountmax serveraliveinterval sessiontype setenv setuptimeout
+            skeyauthentication smartcarddevice stdinnull streamlocalbind* stricthostkeychecking syslogfacility tag tcp* tisauthentication
+            tunnel tunneldevice updatehostkeys useblacklistedkeys usekeychain useprivilegedport user userknownhostsfile
+            userknownhostsfile2 useroaming usersh verifyhostkeydns versionaddendum visualhostkey warnweakcrypto xauthlocation""".split("\\s+", -1));
+
+    // OpenSSH's own limits
+    private static final int DEEPEST = 16;
+    private static final int MOST_KNOWN_HOSTS = 32;
+
+    private static final int MEBIBYTES = 16;
+    private static final int MOST_PARTS = 250_000;
+
+    private final List<String> known = new ArrayList<>(KEYWORDS);
+    private long size;
+    private int parts;
+
+    List<ConfigLine> read(Path file, int depth) {
+        var lines = new ArrayList<ConfigLine>();
+        try {
+            size += Files.size(file);
+            count(1, file.toString());
+            SavedText.lines(file, MEBIBYTES, (number, saved) -> decoded(saved)
+                    .lines()
+                    .map(String::strip)
+                    .filter(text -> !text.isEmpty() && !text.startsWith("#"))
+                    .forEach(text -> lines.add(line(file + ", line " + number, text, depth))));
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "the SSH configuration " + file
+                            + (e instanceof NoSuchFileException
+                                    ? " does not exist"
+                                    : " cannot be read: " + e.getMessage()),
+                    e);
+        }
+        return lines;
+    }
+
+    private ConfigLine line(String place, String text, int depth) {
+        var split = LINE.matcher(text);
+        var words = split.matches() ? ConfigLine.words(split.group(2)) : List.<String>of();
+        if (words.isEmpty()) {
+            throw new IllegalArgumentException(
+                    place + ": a keyword and its value were expected, with all quotes closed");
+        }
+        count(1 + words.size(), place);
+        var line = new ConfigLine(place, split.group(1).replace("\"", ""), words, new ArrayList<>());
+        var keyword = line.keyword();
+        if (known.stream().noneMatch(pattern -> HostPattern.wildcard(pattern, keyword))) {
+            throw line.refused(Shown.quoted(line.typed())
+                    + " is no keyword of ssh; correct it, or name it in a line IgnoreUnknown above");
+        }
+        if (words.size() > 1 && ONE_VALUE.matcher(keyword).matches()
+                || words.size() > MOST_KNOWN_HOSTS && keyword.equals("userknownhostsfile")) {
+            throw line.refused(line.typed() + " has too many values; put one with spaces in quotes");
+        }
+        if (keyword.equals("ignoreunknown")) {
+            var names = List.of(line.value().toLowerCase(Locale.ROOT).split(",", -1));
+            count(100 * names.size(), place); // each is tried for all later lines
+            known.addAll(names);
+        } else if (keyword.equals("include")) {
+            if (depth == DEEPEST) {
+                throw line.refused("the files include each other in a circle");
+            }
+            for (var word : words) {
+                files(Settings.expand(Path.of("~/.ssh")).resolve(Settings.expand(Path.of(word))), place)
+                        .forEach(other -> line.included().add(read(other, depth + 1)));
+            }
+        }
+        return line;
+    }
+
+    private void count(int more, String place) {
+        parts += more;
+        if (parts > MOST_PARTS || size > MEBIBYTES << 20) {
+            throw new IllegalArgumentException(
+                    place + ": with all that it includes, the SSH configuration has more than "
+                            + (parts > MOST_PARTS ? MOST_PARTS + " words and files" : MEBIBYTES + " MiB")
+                            + "; give kha a file with only the cluster's hosts");
+        }
+    }
+
+    private static String decoded(String saved) {
+        return saved.chars().allMatch(c -> c <= 0xff)
+                ? new String(saved.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
+                : saved;
+    }
+
+    /** The files that an absolute path with wildcards stands for, in the order of their names. */
+    private List<Path> files(Path pattern, String place) {
+        var found = List.of(pattern.getRoot());
+        for (var part : pattern) {
+            found = found.stream()
+                    .flatMap(folder ->
+                            within(folder, part.toString(), place).stream().sorted())
+                    .toList();
+        }
+        return found.stream().filter(Files::isRegularFile).toList();
+    }
+
+    private List<Path> within(Path folder, String name, String place) {
+        count(1, place);
+        if (!name.matches(".*[*?\\[].*") || !Files.isDirectory(folder)) {
+            return List.of(folder.resolve(name));
+        }
+        var found = new ArrayList<Path>();
+        try (var entries = Files.newDirectoryStream(folder)) {
+            var glob = folder.getFileSystem().getPathMatcher("glob:" + name);
+            for (var entry : entries) {
+                count(1, place);
+                if (glob.matches(entry.getFileName())) {
+                    found.add(entry);
+                }
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException("the folder " + folder + " cannot be read: " + e, e);
+        }
+        found.removeIf(
+                path -> !name.startsWith(".") && path.getFileName().toString().startsWith("."));
+        return found;
+    }
+}

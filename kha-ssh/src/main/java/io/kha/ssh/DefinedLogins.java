@@ -1,0 +1,111 @@
+package io.kha.ssh;
+
+import io.kha.Host;
+import io.kha.Inventory;
+import io.kha.SshLogin;
+import io.kha.internal.shell.Elevation;
+import io.kha.internal.util.Lists;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The logins of one definition. Each setting is the first of: what {@link Ssh} was given, the definition, its inventory, the SSH
+ * configuration, the defaults of {@link Ssh}. Thread-safe.
+ */
+final class DefinedLogins {
+    private final SshLogin top;
+    private final Settings common;
+    private final Function<Settings, Ssh> transport;
+    private final Map<String, SshLogin> listed = new HashMap<>(); // by the inventory's names and addresses
+    private final Map<List<?>, ConfiguredLogins> shared = new ConcurrentHashMap<>();
+
+    DefinedLogins(SshLogin top, Settings given, Function<Settings, Ssh> transport) {
+        this.top = top;
+        this.transport = transport;
+        this.common =
+                given.with(s -> top.config().filter(any -> !given.configGiven).ifPresent(file -> {
+                    s.config = ConfigLine.read(file);
+                    s.usualKeys = true;
+                }));
+        top.inventory()
+                .filter(any -> !given.inventoryGiven)
+                .ifPresent(file -> list(Inventory.read(file, given.wording)));
+    }
+
+    private void list(Inventory inventory) {
+        for (var host : inventory.hosts()) {
+            var login = host.port() == 22
+                    ? SshLogin.defaults()
+                    : SshLogin.defaults().port(host.port());
+            if (inventory.keyFile(host).filter(KeyFile::isKey).isPresent()) {
+                throw new IllegalArgumentException(
+                        "the inventory has a private key itself, where its path is expected");
+            }
+            login = inventory.user(host).map(login::user).orElse(login);
+            login = inventory.keyFile(host).map(Path::of).map(login::key).orElse(login);
+            login = inventory.loginAddress(host).map(login::address).orElse(login);
+            listed.putIfAbsent(host.name(), login);
+            listed.putIfAbsent(Address.canonical(host.address()), login);
+        }
+    }
+
+    /** @param given the login that the host would have without the definition */
+    Settings of(Settings given, SshLogin login, Host host, Optional<String> dnsName) {
+        var address = dnsName.orElse(Address.canonical(host.address()));
+        var inventory = listed.getOrDefault(host.name(), listed.getOrDefault(address, SshLogin.defaults()));
+        var configured = shared.computeIfAbsent(
+                List.of(login.key(), login.knownHosts()),
+                any -> new ConfiguredLogins(
+                        withFiles(
+                                common,
+                                both(top.key(), login.key()).stream()
+                                        .map(LoginKey::ifUsable)
+                                        .toList(),
+                                both(top.knownHosts(), login.knownHosts())),
+                        transport));
+        // Whoever brings another key need not have the definition's.
+        var key = login.key().or(inventory::key).map(given.keys.isEmpty() ? LoginKey::in : LoginKey::ifUsable);
+        var own = withFiles(
+                        given,
+                        key.stream().toList(),
+                        login.knownHosts().stream().toList())
+                .with(s -> {
+                    var user = s.userGiven ? Optional.of(s.user) : login.user().or(inventory::user);
+                    s.user = user.orElse(s.user);
+                    s.userOverConfig = user.isPresent();
+                    s.usualKeys = common.usualKeys;
+                    s.definedPort = login.port().or(() -> inventory.port().filter(any -> host.port() == 22));
+                    login.address()
+                            .or(inventory::address)
+                            .filter(any -> given.otherAddress(host, dnsName).isEmpty())
+                            .ifPresent(other -> s.addresses = Map.of(address, Address.parse(other)));
+                    s.jumpOverConfig = s.jump != null || login.jump().isPresent();
+                    login.jump()
+                            .filter(way -> given.jump == null && !way.equalsIgnoreCase("none"))
+                            .ifPresent(way -> s.jump = configured.jump(List.of(way.split(",", -1)), List.of()));
+                });
+        return configured.of(own, host, dnsName).with(s -> {
+            if (s.elevation.equals(Elevation.NONE) && !s.user.equals("root")) {
+                s.elevation = Elevation.SUDO;
+            }
+        });
+    }
+
+    private static List<Path> both(Optional<Path> one, Optional<Path> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    }
+
+    private static Settings withFiles(Settings given, List<LoginKey> keys, List<Path> knownHosts) {
+        return given.with(s -> {
+            s.keys = Lists.concat(s.keys, keys);
+            s.knownHosts = s.knownHostsGiven || knownHosts.isEmpty() ? s.knownHosts : knownHosts;
+            s.knownHostsOverConfig = s.knownHostsGiven || !knownHosts.isEmpty();
+        });
+    }
+}

@@ -1,0 +1,78 @@
+package io.kha.ssh;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.InvalidClusterException;
+import io.kha.Problem;
+import io.kha.internal.util.Lists;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Finds what is wrong with the files of a cluster's logins, each thing once, and contacts neither a host nor an agent. */
+final class LoginFiles {
+    private static final String WHERE = "ssh";
+    private static final String CORRECT = "correct the file, or name another one";
+
+    private final Set<Problem> problems = new LinkedHashSet<>();
+    private final Set<Object> seen = new HashSet<>();
+
+    private LoginFiles() {}
+
+    static List<Problem> warnings(Cluster cluster, Function<Host, Settings> logins) {
+        var files = new LoginFiles();
+        for (var host : Lists.concat(cluster.hosts(), cluster.leaving())) {
+            try {
+                files.check(logins.apply(host));
+            } catch (IllegalArgumentException e) {
+                if (!files.error(e)) {
+                    break; // or a large, bad file is read for each host
+                }
+            }
+        }
+        var errors = files.problems.stream()
+                .filter(it -> it.severity() == Problem.Severity.ERROR)
+                .toList();
+        if (!errors.isEmpty()) {
+            throw new InvalidClusterException(cluster.name(), errors);
+        }
+        return List.copyOf(files.problems);
+    }
+
+    private void check(Settings login) {
+        login.unusedLine.ifPresent(
+                line -> problems.add(Problem.warning(WHERE, line, "leave it if it is for other hosts")));
+        for (var key : login.keys) {
+            try {
+                if (key.required() && seen.add(key) && (login.agent == null || key.half() == null)) {
+                    KeyFile.text(key, login.wording);
+                }
+            } catch (KeyFile.UnusableException e) {
+                error(e);
+            }
+        }
+        if (login.knownHostsGiven || login.knownHostsOverConfig) {
+            login.knownHosts.stream().filter(seen::add).forEach(this::knownHosts);
+        }
+    }
+
+    private void knownHosts(Path file) {
+        if (Files.notExists(file)) {
+            problems.add(Problem.warning(WHERE, file + " does not exist", "put the hosts' keys into it"));
+        }
+        try {
+            KnownHosts.read(List.of(file), hosts -> false);
+        } catch (IOException e) {
+            error(e);
+        }
+    }
+
+    private boolean error(Exception e) {
+        return problems.add(Problem.error(WHERE, String.valueOf(e.getMessage()), CORRECT));
+    }
+}
