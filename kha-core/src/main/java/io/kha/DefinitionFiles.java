@@ -4,6 +4,7 @@ import io.kha.internal.definition.DefinitionText;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.definition.Purpose;
 import io.kha.internal.util.Given;
+import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -68,6 +69,12 @@ public final class DefinitionFiles {
      */
     public List<Problem> validate() {
         return read(Purpose.VALIDATE).warnings();
+    }
+
+    /** The same with a further check, such as {@code ssh::check}. Its cluster may lack secrets and manifests, so do not plan it. */
+    public List<Problem> validate(Function<Cluster, List<Problem>> further) {
+        var cluster = read(Purpose.VALIDATE);
+        return Lists.concat(cluster.warnings(), further.apply(cluster));
     }
 
     /**

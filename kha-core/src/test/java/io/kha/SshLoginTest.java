@@ -36,6 +36,8 @@ class SshLoginTest {
         assertEquals(top.port(25), SshLogin.of(cluster, cluster.leaving().get(1)));
         assertEquals(cluster, Definition.parse(Definition.toYaml(cluster)));
         assertEquals(cluster, Definition.parse(Definition.toJson(cluster)));
+        var printed = DefinitionFiles.of(folder.resolve("cluster.yaml")).toYaml();
+        assertEquals(cluster, Definition.parse(printed));
 
         var named = cluster.with(c -> c.ssh(s -> s.forHost("w2.example.org", h -> h.address("203.0.113.2"))));
         var resolved = Resolution.of(named, name -> List.of("10.0.0.22"));

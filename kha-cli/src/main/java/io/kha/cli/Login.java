@@ -82,7 +82,7 @@ final class Login {
     /** Reads the files of the logins and prints their warnings. No host is contacted. */
     void check(Cluster cluster, Terminal terminal) {
         ssh(terminal.environment()).check(cluster).forEach(warning -> terminal.err()
-                .println(terminal.shown(warning)));
+                .println(terminal.shown("warning: " + warning)));
     }
 
     private static Optional<String> value(Map<String, String> environment, String name) {

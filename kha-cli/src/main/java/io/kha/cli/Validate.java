@@ -2,6 +2,7 @@ package io.kha.cli;
 
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -14,12 +15,15 @@ final class Validate extends Subcommand {
             description = "Print all files as one definition, without secrets, instead of the warnings.")
     private boolean print;
 
+    @Mixin
+    private Login login = new Login();
+
     @Override
     public Integer call() {
         if (print) {
             terminal().out().writeBytes(files().toYaml().getBytes(StandardCharsets.UTF_8)); // in any locale
         } else {
-            files().validate()
+            files().validate(login.ssh(terminal().environment())::check)
                     .forEach(warning -> terminal().err().println(terminal().shown("warning: " + warning)));
             terminal().out().println("The definition is valid.");
         }

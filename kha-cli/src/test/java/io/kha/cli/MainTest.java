@@ -611,11 +611,12 @@ class MainTest {
     @Test
     void theFilesOfALoginAreCheckedWithoutHosts() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
-        for (var option : List.of("--key", "--ssh-config", "--inventory")) {
+        for (var option : List.of("--ssh-config", "--inventory")) {
             kha(1, "plan --simulated " + option + " ./nope").says("nope");
         }
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER + "ssh: {key: nope}");
-        kha(1, "plan --simulated").says("nope does not exist");
+        kha(0, "validate").says("nope does not exist");
+        kha(1, "validate --key ./cluster.yaml").says("could not be read");
     }
 
     @Test

@@ -53,7 +53,11 @@ final class LoginFiles {
                     KeyFile.text(key, login.wording);
                 }
             } catch (KeyFile.UnusableException e) {
-                error(e);
+                if (key.file() != null && Files.notExists(key.file())) { // whoever only checks needs no secret
+                    problems.add(Problem.warning(WHERE, String.valueOf(e.getMessage()), "provide it to reach hosts"));
+                } else {
+                    error(e);
+                }
             }
         }
         if (login.knownHostsGiven || login.knownHostsOverConfig) {

@@ -294,7 +294,7 @@ public final class Ssh implements Transport {
      * Reads the keys, known hosts, configuration and inventory that this value and the definition name. No host is contacted, and no
      * passphrase is needed.
      *
-     * @return the warnings
+     * @return the warnings, among them one for each missing key or file of known hosts
      * @throws InvalidClusterException if a file cannot be used
      */
     public List<Problem> check(Cluster cluster) {

@@ -94,7 +94,7 @@ public final class DefinitionText {
         return text;
     }
 
-    private static Map<String, Object> document(Draft cluster, SecretReferences references) {
+    static Map<String, Object> document(Draft cluster, SecretReferences references) {
         return Settings.CLUSTER.write(
                 cluster,
                 "",

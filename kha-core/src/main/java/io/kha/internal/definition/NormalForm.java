@@ -46,14 +46,14 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
                 .orElse(host));
         var sources = (Sources) SOURCES.get(cluster);
         var writer = new Writer(sources, contents(cluster, inventory, sources), new TreeMap<>());
-        var yaml = DocumentWriter.yaml(writer.mapping(Settings.CLUSTER.write(named, "", writer), ""));
+        var yaml = DocumentWriter.yaml(writer.mapping(DefinitionText.document(named, writer), ""));
         return new NormalForm(yaml, writer.contents, writer.needs);
     }
 
     /** Only the text, of a definition as it was read. */
     public static String yaml(Draft draft, Sources sources) {
         var writer = new Writer(sources, new TreeMap<>(), new TreeMap<>());
-        return DocumentWriter.yaml(writer.mapping(Settings.CLUSTER.write(draft, "", writer), ""));
+        return DocumentWriter.yaml(writer.mapping(DefinitionText.document(draft, writer), ""));
     }
 
     private static Map<String, String> contents(Cluster cluster, Inventory inventory, Sources sources) {
