@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.ansible.InventoryContent;
 import io.kha.internal.ansible.InventoryHost;
+import io.kha.internal.ansible.InventoryLogins;
 import io.kha.internal.ansible.InventoryRoles;
 import io.kha.internal.ansible.Kubespray;
 import io.kha.internal.ansible.Role;
@@ -92,7 +93,7 @@ public final class Inventory {
     }
 
     /**
-     * Makes a definition with the hosts of {@link #addTo}, and the version, subnets and network of kubespray's variables. A variable
+     * Makes a definition with the hosts of {@link #addTo}, their logins, and the version, subnets and network of kubespray's variables. A variable
      * that would make it invalid is left out, with a warning.
      *
      * @param defaults gives all else. Its stacked etcd becomes an external one if the inventory's members are not the masters
@@ -105,7 +106,7 @@ public final class Inventory {
         var cluster = kubespray.into(
                 defaults.network(),
                 variables -> defaults.with(c -> {
-                    variables.accept(addTo(c.etcd(etcd)));
+                    variables.accept(addTo(c.etcd(etcd)).ssh(ssh -> InventoryLogins.into(ssh, roles)));
                     c.build(wording); // reports errors in this inventory's wording
                 }));
         return new Conversion(

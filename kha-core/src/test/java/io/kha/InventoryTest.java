@@ -216,6 +216,24 @@ class InventoryTest {
     }
 
     @Test
+    void aConvertedFileHasTheLogins() throws IOException {
+        var inventory = Inventory.read(INI);
+        var cluster = inventory.convert(DEFAULTS).cluster();
+        assertEquals(cluster.ssh(), Definition.parse(Definition.toYaml(cluster)).ssh());
+        for (var host : cluster.hosts()) {
+            var login = SshLogin.of(cluster, host);
+            assertEquals(inventory.user(host), login.user());
+            assertEquals(inventory.loginAddress(host), login.address());
+            assertEquals(inventory.keyFile(host).isPresent(), login.key().isPresent());
+            assertEquals(Optional.of("ubuntu@203.0.113.5"), login.jump());
+        }
+        var alike = read("[masters]~m[1:3] ansible_user=ops ansible_private_key_file=/keys/id");
+        assertEquals(
+                SshLogin.defaults().user("ops").key(Path.of("/keys/id")),
+                alike.convert(DEFAULTS).cluster().ssh());
+    }
+
+    @Test
     void groupsCanBeNamed() throws IOException {
         var inventory = read("[cp]~m1~[a]~w1~[b]~w1~w2~[store]~e1");
         says(

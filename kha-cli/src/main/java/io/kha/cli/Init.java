@@ -28,7 +28,7 @@ final class Init extends Subcommand {
             names = "--inventory",
             paramLabel = "FILE",
             description =
-                    "Take hosts, pools, and kubespray's version and networks from this inventory of Ansible, a file or a folder.")
+                    "Take hosts, pools, logins, and kubespray's version and networks from this inventory of Ansible, a file or a folder.")
     private @Nullable Path inventory;
 
     @Option(
@@ -79,8 +79,7 @@ final class Init extends Subcommand {
                 .println("Wrote " + file
                         + (inventory == null
                                 ? ". Put your hosts and networks into it, then run kha plan.\nTo try it as it is, run kha apply --simulated."
-                                : ". Check its name, roles, version and network, then run kha plan --inventory "
-                                        + inventory));
+                                : ". Check its name, roles, version and network, then run kha plan."));
         return Main.DONE;
     }
 

@@ -1,2 +1,2 @@
-# The hosts and pools are those of your inventory; all else is an example.
-# To log in as Ansible does, give --inventory to the other commands too.
+# Hosts, pools and logins are those of your inventory. So are the version and the
+# networks, as far as kha init named their variables. All else is an example.
