@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import io.kha.KhaException;
 import io.kha.Backup;
 import io.kha.Secret;
 import java.io.IOException;
@@ -29,6 +30,15 @@ final class BackupKey {
     }
 
     private Backup on(Backup backup) throws IOException {
-        return key == null ? backup : backup.encrypted(Secret.of(Files.readAllBytes(key)));
+        if (key == null) {
+            return backup;
+        }
+        try (var in = Files.newInputStream(key)) {
+            var bytes = in.readNBytes(16 << 20);
+            if (in.read() >= 0) {
+                throw new KhaException(key + " has more than 16 MiB: give --encryption-key the file with the passphrase");
+            }
+            return backup.encrypted(Secret.of(bytes));
+        }
     }
 }

@@ -133,6 +133,7 @@ class MainTest {
                                         .at("/0/name")
                                         .asText())
                 .says("passed");
+        kha(1, "rehearse - --encryption-key /dev/zero").says("more than 16 MiB");
         kha(1, "rehearse").says("name one thing");
         kha(1, "rehearse ./none").says("is not a file");
         kha(1, "backup - --json").says("--json");
