@@ -11,6 +11,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -50,12 +51,12 @@ public final class Main {
     }
 
     static int run(Terminal terminal, String... args) {
-        return commandLine(terminal).execute(Guesses.asOptions(args));
+        return commandLine(terminal, args).execute(Guesses.asOptions(args));
     }
 
-    static CommandLine commandLine(Terminal terminal) {
+    static CommandLine commandLine(Terminal terminal, String... args) {
         var line = new CommandLine(new Main());
-        Stream.of(
+        var all = Stream.of(
                         new Init(),
                         new Validate(),
                         new HostKeys(),
@@ -78,7 +79,8 @@ public final class Main {
                         new History(),
                         new Diagnose(),
                         new TakeOver())
-                .forEach(command -> line.addSubcommand(command.in(terminal)));
+                .toList();
+        needed(all, args).forEach(command -> line.addSubcommand(command.in(terminal)));
         var completion = new CommandLine(new AutoComplete.GenerateCompletion());
         line.addSubcommand("completion", completion);
         completion
@@ -98,6 +100,17 @@ public final class Main {
                 .registerConverter(Path.class, Main::path)
                 .setParameterExceptionHandler((e, typed) -> misused(e, typed, terminal))
                 .setExecutionExceptionHandler((e, command, parsed) -> failed(e, terminal));
+    }
+
+    /** Only the command that is called, if one is: picocli takes a tenth of a second to read the options of all. */
+    private static List<Subcommand> needed(List<Subcommand> all, String... args) {
+        for (var command : all) {
+            var name = command.getClass().getAnnotation(Command.class).name();
+            if (args.length > 0 && args[0].equals(name)) {
+                return List.of(command);
+            }
+        }
+        return all;
     }
 
     /** A shell leaves the ~ of {@code --file=~/prod.yaml} as it is. */
