@@ -235,7 +235,7 @@ final class Get implements AutoCloseable {
             }
             return Failed.lasting(
                     "the certificate of " + peer + " is not trusted (" + reason(root)
-                            + "): check the address, or add its authority to Java's trust store with `keytool -importcert -cacerts`");
+                            + "): check the address, or add its authority to Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own, in runtime/bin)");
         }
         return Failed.passing(peer + " cannot be reached ("
                 + (e instanceof UnknownHostException ? "its name is not found" : reason(e))

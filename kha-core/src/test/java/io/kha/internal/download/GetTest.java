@@ -156,7 +156,7 @@ class GetTest {
     @Test
     void aServerWhoseAuthorityIsUnknownIsAskedNothing() throws Exception {
         try (var site = Site.https(request -> request.send(200, "content"))) {
-            refused(() -> read(Network.direct(), site.at("/a")), "is not trusted");
+            refused(() -> read(Network.direct(), site.at("/a")), "is not trusted", "runtime/bin");
             assertEquals(List.of(), site.requests);
         }
     }
