@@ -123,6 +123,24 @@ class DefinitionFilesTest {
     }
 
     @Test
+    void filesThatAreMixedUpAreRefusedWithTheCause() throws IOException {
+        var base = file("base.yaml", BASE + "ssh: {user: ops}");
+        var staging = file("staging.yaml", "extends: base.yaml\nname: staging\nmasters: [10.1.0.11]");
+        Map.of(
+                        "one cluster at a time",
+                                DefinitionFiles.of(staging, file("prod.yaml", OWN + "extends: base.yaml")),
+                        "looks like the base", DefinitionFiles.of(file("newer.yaml", OWN + "kubernetes: 1.37.2"), base),
+                        "write user", DefinitionFiles.of(base, file("typo.yaml", OWN + "ssh: {usr: ada}")),
+                        "the file that extends it", DefinitionFiles.of(base),
+                        "the file that has it by extends", DefinitionFiles.of(file("half.yaml", OWN)))
+                .forEach((cause, files) -> {
+                    var said = assertThrows(InvalidClusterException.class, files::read)
+                            .getMessage();
+                    assertTrue(said.contains(cause), said);
+                });
+    }
+
+    @Test
     void anyFilesGiveWhatTheirChangesGiveOneByOne() throws IOException {
         var random = new Random(66);
         var files = new ArrayList<>(List.of(file("base", PROD + "addons: {install: [{CHART}]}")));

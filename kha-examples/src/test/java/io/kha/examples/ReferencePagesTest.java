@@ -45,7 +45,10 @@ class ReferencePagesTest {
                                 .map(Placement::step),
                         Stream.of(KubernetesApi.smoke("nginx:1.29")))
                 .forEach(step -> steps.put(step.id(), step.title()));
-        compare("docs/reference/steps.md", steps, (id, title) -> "| `" + id + "` | " + title + " | IN WHICH OPERATION |");
+        compare(
+                "docs/reference/steps.md",
+                steps,
+                (id, title) -> "| `" + id + "` | " + title + " | IN WHICH OPERATION |");
     }
 
     @Test

@@ -79,7 +79,8 @@ class SupportPageTest {
 
     private static List<Row> rows() throws IOException {
         var rows = new ArrayList<Row>();
-        for (var block : Files.readString(ROOT.resolve("docs/reference/support.md")).split("\n\n", -1)) {
+        for (var block :
+                Files.readString(ROOT.resolve("docs/reference/support.md")).split("\n\n", -1)) {
             var lines = block.lines()
                     .map(line -> List.of(line.replaceAll("\\(\\d+\\)", "").split(" *\\| *", -1)))
                     .toList();

@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.internal.util.Shown;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -47,11 +48,31 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
                 .flatMap(key -> having(key).stream().limit(1))
                 .filter(first -> first > names.get(0))
                 .findFirst()
-                .ifPresent(base -> context.warning(
-                        documents.get(base),
-                        "this file looks like the base, but comes later, so its settings win",
-                        "give it first, or name it by extends in "
-                                + documents.get(names.get(0)).position().layer()));
+                .ifPresent(base -> swapped(documents.get(names.get(0)), documents.get(base)));
+    }
+
+    private void swapped(Value.Fields own, Value.Fields base) {
+        var what = "this file looks like the base, but comes later, so its settings win";
+        var remedy = "give it first, or name it by extends in " + own.position().layer();
+        if (Collections.disjoint(own.fields().keySet(), base.fields().keySet())) {
+            context.warning(base, what, remedy);
+        } else {
+            context.error(base, what, remedy);
+        }
+    }
+
+    /** A file that names its cluster and its bases is not meant to get the settings of a cluster that was given before it. */
+    void refuseOtherClusters(Value.Fields next) {
+        var name = Overlay.text(next, "name");
+        for (int earlier : having("name")) {
+            if (!name.isEmpty() && !Shown.quoted(name).equals(name(earlier))) {
+                context.error(
+                        next,
+                        "the cluster " + Shown.quoted(name) + " would get the settings of the cluster " + name(earlier)
+                                + " from " + documents.get(earlier).position().layer(),
+                        "give the file of one cluster at a time");
+            }
+        }
     }
 
     private List<Integer> having(String key) {

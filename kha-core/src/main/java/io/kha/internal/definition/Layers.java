@@ -59,6 +59,9 @@ final class Layers {
                 .flatMap(settings -> YamlReader.read(settings, context));
         whole &= document.isPresent();
         document.ifPresent(fields -> {
+            if (fields.fields().containsKey(EXTENDS)) {
+                new LayerMistakes(documents, context).refuseOtherClusters(fields);
+            }
             Optional.ofNullable(fields.fields().remove(EXTENDS))
                     .map(bases -> bases instanceof Value.Items list ? list.items() : List.of(bases))
                     .ifPresent(bases -> bases.forEach(this::extend));

@@ -125,7 +125,13 @@ final class ReadContext {
     void missing(Value.Fields given, String name, String example) {
         var key = Value.beneath(given.where(), name);
         if (!isInvalid(key)) {
-            error(given.position(), given.where(), name + " is missing", "add it, for example " + example);
+            // A file without the name or the version may be one half of a definition.
+            var or = key.equals("name") && !given.fields().containsKey("masters")
+                    ? "; or, if this is a base, give the file that extends it"
+                    : key.equals("kubernetes") && !given.fields().containsKey("network")
+                            ? "; or name the file that has it by extends"
+                            : "";
+            error(given.position(), given.where(), name + " is missing", "add it, for example " + example + or);
         }
         markInvalid(given.where());
         markInvalid(key);

@@ -8,8 +8,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reports unknown keys, with the known key that was probably meant, or the place where the key belongs. */
 final class UnknownKeys {
@@ -43,7 +45,11 @@ final class UnknownKeys {
     /** Reports one unknown key. Returns whether the general remedy was used. */
     private static boolean say(
             String name, Value value, Value.Fields given, List<String> known, String general, ReadContext context) {
-        var free = known.stream().filter(k -> !given.fields().containsKey(k)).toList();
+        var free = known.stream()
+                .filter(k -> Stream.ofNullable(given.fields().get(k))
+                        .noneMatch(other -> Objects.equals(
+                                other.position().layer(), value.position().layer())))
+                .toList();
         var near = nearest(name, free);
         near.ifPresent(key -> context.markInvalid(Value.beneath(given.where(), key)));
         var remedies = new ArrayList<String>();

@@ -271,7 +271,7 @@ final class Forecast {
                         .filter(pod -> pod.node.equals(nodes.get(0)))
                         .allMatch(pod -> !unplaced.containsKey(pod) && nodes.containsAll(others.open(pod)));
         return gather
-                ? Optional.of(nodes.get(1) + ", which is the only node for its pods from " + nodes.get(0))
+                ? Optional.of(nodes.get(1) + ", where all its pods gather after the drain of " + nodes.get(0))
                 : Optional.empty();
     }
 

@@ -140,7 +140,7 @@ class ForecastTest {
         says(forecast(), false, "which has its only one");
         given.pod("web", "b", "1", "");
         says(forecast(), false, null);
-        says(given.forecast(List.of("a", "b"), List.of()), false, "b, which is the only node for its pods from a");
+        says(given.forecast(List.of("a", "b"), List.of()), false, "b, where all its pods gather after the drain of a");
         given.budget("web", 2, 2, 1);
         says(given.forecast(List.of("a", "b"), List.of()), false, null);
     }
