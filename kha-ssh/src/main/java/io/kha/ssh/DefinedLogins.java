@@ -19,10 +19,12 @@ import java.util.stream.Stream;
  * configuration, the defaults of {@link Ssh}. Thread-safe.
  */
 final class DefinedLogins {
+    private static final String ANY = "";
+
     private final SshLogin top;
     private final Settings common;
     private final Function<Settings, Ssh> transport;
-    private final Map<String, SshLogin> listed = new HashMap<>(); // by the inventory's names and addresses
+    private final Map<List<String>, SshLogin> listed = new HashMap<>(); // by name and address
     private final Map<List<?>, ConfiguredLogins> shared = new ConcurrentHashMap<>();
 
     DefinedLogins(SshLogin top, Settings given, Function<Settings, Ssh> transport) {
@@ -40,37 +42,54 @@ final class DefinedLogins {
 
     private void list(Inventory inventory) {
         for (var host : inventory.hosts()) {
-            var login = host.port() == 22
-                    ? SshLogin.defaults()
-                    : SshLogin.defaults().port(host.port());
+            var login = SshLogin.defaults();
             if (inventory.keyFile(host).filter(KeyFile::isKey).isPresent()) {
                 throw new IllegalArgumentException(
                         "the inventory has a private key itself, where its path is expected");
             }
             login = inventory.user(host).map(login::user).orElse(login);
             login = inventory.keyFile(host).map(Path::of).map(login::key).orElse(login);
-            login = inventory.loginAddress(host).map(login::address).orElse(login);
-            listed.putIfAbsent(host.name(), login);
-            listed.putIfAbsent(Address.canonical(host.address()), login);
+            var other = inventory.loginAddress(host);
+            var withPort = host.port() == 22 ? login : login.port(host.port());
+            var whole = other.map(withPort::address).orElse(withPort);
+            var address = Address.canonical(host.address());
+            listed.putIfAbsent(List.of(host.name(), address), whole);
+            other.ifPresent(it -> listed.putIfAbsent(List.of(host.name(), Address.canonical(it)), whole));
+            listed.putIfAbsent(List.of(ANY, address), whole);
+            // With another address it is another machine: a replacement, or one of another cluster.
+            listed.putIfAbsent(List.of(host.name(), ANY), other.isPresent() ? login : whole);
         }
+    }
+
+    /** @param address as the definition has it, which may be a DNS name */
+    private SshLogin listed(Host host, String address) {
+        return Stream.of(
+                        List.of(host.name(), address),
+                        List.of(host.name(), Address.canonical(host.address())),
+                        List.of(ANY, address),
+                        List.of(host.name(), ANY))
+                .flatMap(key -> Stream.ofNullable(listed.get(key)))
+                .findFirst()
+                .orElse(SshLogin.defaults());
     }
 
     /** @param given the login that the host would have without the definition */
     Settings of(Settings given, SshLogin login, Host host, Optional<String> dnsName) {
         var address = dnsName.orElse(Address.canonical(host.address()));
-        var inventory = listed.getOrDefault(host.name(), listed.getOrDefault(address, SshLogin.defaults()));
+        var inventory = listed(host, address);
+        var keyFile = login.key().or(inventory::key);
         var configured = shared.computeIfAbsent(
-                List.of(login.key(), login.knownHosts()),
+                List.of(keyFile, login.knownHosts()),
                 any -> new ConfiguredLogins(
                         withFiles(
                                 common,
-                                both(top.key(), login.key()).stream()
+                                both(top.key(), keyFile).stream()
                                         .map(LoginKey::ifUsable)
                                         .toList(),
                                 both(top.knownHosts(), login.knownHosts())),
                         transport));
         // Whoever brings another key need not have the definition's.
-        var key = login.key().or(inventory::key).map(given.keys.isEmpty() ? LoginKey::in : LoginKey::ifUsable);
+        var key = keyFile.map(given.keys.isEmpty() ? LoginKey::in : LoginKey::ifUsable);
         var own = withFiles(
                         given,
                         key.stream().toList(),

@@ -96,6 +96,31 @@ class DefinedLoginsTest extends WithSshd {
     }
 
     @Test
+    void an_inventory_does_not_lead_to_another_machine_of_the_same_name() throws Exception {
+        try (var own = Sshd.start(folder);
+                var other = Sshd.start(Files.createDirectory(folder.resolve("other")))) {
+            write("hosts", "m1 ip=127.0.0.8 ansible_host=127.0.0.1 ansible_user=$ME ansible_port=%s", other.port);
+            var lines = "masters: [{name: m1, address: %s}]\nssh: {inventory: hosts, key: %s, knownHosts: %s}";
+            connects(bare.port(own.port), defined(lines, Sshd.ADDRESS, "other/user", known(other)));
+            write("hosts", "m1 ip=127.0.0.8 ansible_host=localhost ansible_user=$ME ansible_port=%s", other.port);
+            connects(bare.port(own.port), defined(lines, Sshd.ADDRESS, "user", known(own)));
+        }
+    }
+
+    @Test
+    void a_jump_host_gets_the_key_of_the_inventory() throws Exception {
+        try (var sshd = Sshd.start(folder)) {
+            write(
+                    "hosts",
+                    "127.0.0.1:%s ansible_user=$ME ansible_private_key_file=%s",
+                    sshd.port,
+                    folder.resolve("user"));
+            var lines = "masters: [127.0.0.1]\nssh: {inventory: hosts, jump: '$ME@127.0.0.1:%s', knownHosts: %s}";
+            connects(bare, defined(lines, sshd.port, known(sshd)));
+        }
+    }
+
+    @Test
     void a_pattern_for_the_names_of_nodes_is_named() throws Exception {
         try (var sshd = Sshd.start(folder)) {
             write("config", "Host k8s-*\n User $ME");
