@@ -141,6 +141,18 @@ class DefinitionFilesTest {
     }
 
     @Test
+    void aThirdFileKeepsNameAndMastersTogether() throws IOException {
+        var prod = file("prod", PROD);
+        var hosts = file("hosts", "masters: [10.2.0.11]");
+        var staging = file("staging", "name: staging\nmasters: [10.1.0.11]");
+        var name = file("name", "name: staging");
+        refused(DefinitionFiles.of(prod, staging, hosts)::read, "inherit its name");
+        refused(DefinitionFiles.of(prod, file("again", "name: prod"), hosts)::read, "inherit its name");
+        assertEquals(DefinitionFiles.of(prod, hosts, name).read(), DefinitionFiles.of(prod, name, hosts).read());
+        assertEquals("staging", DefinitionFiles.of(file("base", BASE + "name: base"), staging, name).read().name());
+    }
+
+    @Test
     void anyFilesGiveWhatTheirChangesGiveOneByOne() throws IOException {
         var random = new Random(66);
         var files = new ArrayList<>(List.of(file("base", PROD + "addons: {install: [{CHART}]}")));

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /** Finds files that merge well, but hardly as their author meant: above all, a cluster with the hosts or the name of another. */
 record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
     private static final Pattern ADDRESSES = Pattern.compile(
-            "masters|workers|leaving|pools\\[\\d+]\\.hosts|etcd\\.(members|existing\\.endpoints)|endpoint\\.(vip|existing)");
+            "masters|workers|leaving|pools\\[\\d+]\\.hosts|etcd\\.(members|existing\\.endpoints)|endpoint\\.(vip|existing)"
+ + "|ssh\\.inventory");
 
     void check(Value.Fields merged) {
         // Terraform prints {} where it has no state.
@@ -27,8 +28,10 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
         int named = names.get(names.size() - 1);
         int hosted = masters.get(masters.size() - 1);
         var other = names.stream().filter(i -> !name(i).equals(name(named))).reduce((first, last) -> last);
+        int since = names.get(other.map(names::indexOf).orElse(-1) + 1);
+        // The last document that belongs to another cluster.
+        int last = other.map(it -> Math.max(it, masters.get(0) < since ? masters.get(0) : 0)).orElse(-1);
         if (other.isPresent()) {
-            int last = Math.max(other.get(), masters.get(0) < named ? masters.get(0) : 0);
             var theirs = documents.subList(0, last + 1).stream()
                     .map(it -> it.position().layer())
                     .toList();
@@ -38,7 +41,8 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
                             value,
                             "the cluster " + name(named) + " would inherit this from the cluster " + name(other.get()),
                             "set it in " + documents.get(named).position().layer() + ", or remove it there with null"));
-        } else if (names.size() == 1 && masters.size() > 1 && named < hosted) {
+        }
+        if (named < hosted && masters.stream().anyMatch(i -> last < i && i < hosted)) {
             context.error(
                     Objects.requireNonNull(documents.get(hosted).fields().get("masters")),
                     "these replace the masters of the cluster " + name(named) + ", but inherit its name",
