@@ -66,7 +66,7 @@ final class Resources implements AutoCloseable {
         var holder = "kha " + ProcessHandle.current().pid() + "-" + id;
         this.engine =
                 new Engine(new Connections(transport, executor, options.parallelism, holder, log), source, api, id);
-        this.restores = new Restores(engine);
+        this.restores = new Restores(engine, transport);
         var reader =
                 options.fileCache == null ? new InventoryReader(options.downloadCache) : options.fileCache.reader();
         this.inventories = new Inventories(reader, engine, transport, listener, options.downloadCache);

@@ -98,6 +98,8 @@ abstract class ClusterCommand extends HostsCommand {
             int exit = run(kha, cluster);
             if (simulated) {
                 terminal().err().println("The hosts were simulated, and are gone now. No real host was contacted.");
+            } else if (isSimulated() && applying) { // the first notice has scrolled away
+                terminal().err().println("The hosts were simulated. No real host was changed.");
             }
             return exit;
         }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.kha.Backup;
 import io.kha.Definition;
 import io.kha.Host;
 import io.kha.Kha;
@@ -82,7 +83,7 @@ class KeptHostsTest {
         define(ONE_MASTER);
         kha(2, "plan", "The hosts are simulated");
         assertFalse(Files.exists(folder.resolve(FILE)));
-        kha(0, "apply --yes");
+        kha(0, "apply --yes", "No real host was changed");
         kha(2, "plan --simulated", "are gone now");
         kha(2, "plan --simulated-in ./other", "builds a new cluster");
         kha(1, "plan --simulated-in ./other --simulated", "one of the two");
@@ -96,6 +97,31 @@ class KeptHostsTest {
         kha(0, "plan -f ./found.yaml", "prod: no changes");
         kha(0, "host-keys -f ./none.yaml", "simulated");
         kha(1, "kubeconfig ./found.yaml", "must not replace");
+    }
+
+    @Test
+    void aSimulatedBackupNeverReachesRealHosts() throws IOException {
+        var cluster = Definition.read(define(ONE_MASTER));
+        kha(0, "backup ./backup --simulated");
+        try (var kha = Kha.over(host -> fail("a host was asked"))) {
+            var said = assertThrows(KhaException.class, () -> kha.restore(cluster, Backup.at(folder.resolve("backup")))).getMessage();
+            assertTrue(said.contains("made on simulated hosts"), said);
+        }
+        kha(0, "restore ./backup --confirm prod");
+    }
+
+    @Test
+    void aKubeconfigThatTheRealClusterWouldAcceptIsToldOf() throws IOException {
+        define(ONE_MASTER);
+        kha(0, "apply --yes");
+        assertFalse(kha(0, "kubeconfig ./first").contains("real cluster"));
+        try (var fleet = fleet()) {
+            for (var name : List.of("ca.crt", "ca.key")) {
+                Files.writeString(folder.resolve(name), fleet.host("m1").text("/etc/kubernetes/pki/" + name));
+            }
+        }
+        define(ONE_MASTER + "pki: {clusterCa: {certificate: {file: ca.crt}, key: {file: ca.key}}}");
+        kha(0, "kubeconfig ./second", "works on the real cluster too");
     }
 
     @Tag("slow")

@@ -20,24 +20,29 @@ import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.transport.Content;
+import io.kha.transport.Transport;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans restores, and keeps the snapshot of the last one in a temporary folder. Not thread-safe. */
 public final class Restores implements AutoCloseable {
     private final Engine engine;
+    private final Transport transport;
     private @Nullable TemporaryFolder folder;
     private Optional<Restore> last = Optional.empty();
 
-    public Restores(Engine engine) {
+    public Restores(Engine engine, Transport transport) {
         this.engine = engine;
+        this.transport = transport;
     }
 
     /** An ordinary plan. It also finishes a restore whose members have all swapped, at the cost of reading the hosts again. */
@@ -91,6 +96,7 @@ public final class Restores implements AutoCloseable {
             try (var out = new DigestOutputStream(new BufferedOutputStream(Files.newOutputStream(path)), digest)) {
                 read = BackupFile.read(backup, out, cluster.wording());
             }
+            refuseSimulated(path, cluster);
             var snapshot =
                     new Content.Local(path, Files.size(path), HexFormat.of().formatHex(digest.digest()));
             var members = members(cluster);
@@ -103,6 +109,20 @@ public final class Restores implements AutoCloseable {
                             + BackupFile.cause(e)
                             + "): " + BackupFile.remedy(e),
                     e);
+        }
+    }
+
+    /** Bare hosts get a backup's keys before etcd sees its data, and a later apply would build a cluster with them. */
+    private void refuseSimulated(Path snapshot, Cluster cluster) throws IOException {
+        try (var raw = Files.newInputStream(snapshot);
+                var in = new GZIPInputStream(raw)) {
+            if (in.read() == '{' && transport.needsDownloads()) { // etcd's own database begins with zeros
+                transport
+                        .cluster(cluster)
+                        .orElseThrow(() -> new IOException(
+                                "it was made on simulated hosts, so it has no real data, and its keys are not secret"))
+                        .close();
+            }
         }
     }
 
