@@ -59,6 +59,9 @@ class DefinitionFilesTest {
         workers  | [10.0.0.21] | null | []
         endpoint | {vip: 10.0.0.9, port: 9443} | {vip: 10.0.0.8} | {vip: 10.0.0.8, port: 9443}
         endpoint | {vip: 10.0.0.9, on: eth1} | {nodeProxy: 8443} | nodeProxy
+        ssh      | {user: ops, jump: j.example.org} | {key: m, jump: null} | {user: ops, key: m}
+        pools    | [{name: a, hosts: [10.0.0.21], ssh: {user: ops}}] | [{name: a, ssh: {port: 2222}}] | [{name: a, hosts: [10.0.0.21], ssh: {user: ops, port: 2222}}]
+        workers  | [{address: 10.0.0.21, ssh: {address: 203.0.113.21}}] | [10.0.0.21] | [10.0.0.21]
         pools    | [{name: a, hosts: [10.0.0.21]}] | [] | []
         pools    | [{name: a, labels: {x: b}}] | [{name: a, hosts: [10.0.0.21]}] | [{name: a, labels: {x: b}, hosts: [10.0.0.21]}]
         addons   | {install: [{CHART}]} | {install: [{name: b, manifests: m}]} | {install: [{CHART}, {name: b, manifests: m}]}
@@ -74,6 +77,7 @@ class DefinitionFilesTest {
         var files = both(PROD + key + ": " + earlier, key + ": " + later);
         assertEquals(Definition.read(file("c.yaml", PROD + key + ": " + merged)), files.read());
         assertEquals(files.read(), Definition.parse(files.toYaml()));
+        assertEquals(DefinitionFiles.of(folder.resolve("c.yaml")).toYaml(), files.toYaml());
     }
 
     @ParameterizedTest
@@ -83,6 +87,7 @@ class DefinitionFilesTest {
         workers: [10.0.0.21] | {name: staging, masters: [10.1.0.11]} | a.yaml, line 5, column 1, workers: the cluster "staging" would inherit
         endpoint: {vip: 10.0.0.9} | {name: staging, masters: [10.0.0.12], endpoint: {port: 9443}} | endpoint.vip: the cluster "staging"
         pools: [{name: a, hosts: [10.0.0.21]}] | {name: staging, masters: [10.1.0.11]} | pools[0].hosts: the cluster "staging"
+        ssh: {inventory: prod.ini} | {name: staging, masters: [10.1.0.11]} | ssh.inventory: the cluster "staging"
         workers: [] | masters: [10.1.0.11] | inherit its name
         workers: [] | extends: b.yaml | would extend itself
         workers: [] | extends: c.yaml | b.yaml, line 1, column 1, extends: the definition cannot be read
@@ -148,8 +153,14 @@ class DefinitionFilesTest {
         var name = file("name", "name: staging");
         refused(DefinitionFiles.of(prod, staging, hosts)::read, "inherit its name");
         refused(DefinitionFiles.of(prod, file("again", "name: prod"), hosts)::read, "inherit its name");
-        assertEquals(DefinitionFiles.of(prod, hosts, name).read(), DefinitionFiles.of(prod, name, hosts).read());
-        assertEquals("staging", DefinitionFiles.of(file("base", BASE + "name: base"), staging, name).read().name());
+        assertEquals(
+                DefinitionFiles.of(prod, hosts, name).read(),
+                DefinitionFiles.of(prod, name, hosts).read());
+        assertEquals(
+                "staging",
+                DefinitionFiles.of(file("base", BASE + "name: base"), staging, name)
+                        .read()
+                        .name());
     }
 
     @Test
@@ -226,6 +237,8 @@ class DefinitionFilesTest {
     void theExampleHasTheHostsThatOpenTofuPrinted() throws IOException {
         var prod = Definition.read(EXAMPLE.resolve("prod.yaml"));
         assertEquals("10.0.0.22", prod.workers().get(1).address());
+        assertEquals(
+                "203.0.113.22", prod.ssh().hosts().get("worker-2").address().orElseThrow());
         assertEquals(5, prod.hosts().size());
         assertEquals(2, Definition.read(EXAMPLE.resolve("staging.yaml")).hosts().size());
         var page = Files.readString(Path.of("../docs/guides/build/environments.md"));

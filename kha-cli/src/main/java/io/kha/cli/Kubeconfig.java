@@ -63,8 +63,11 @@ final class Kubeconfig extends ClusterCommand {
                 : kha.access(
                         cluster, person.name, Duration.ofHours(person.hours), person.groups.toArray(String[]::new));
         if (!real && cluster.pki().clusterCa().isPresent()) {
-            terminal().err().println(terminal().shown("warning: the definition's own authority has signed this kubeconfig,"
-                    + " so it works on the real cluster too. Its key is not secret: delete it"));
+            terminal()
+                    .err()
+                    .println(terminal()
+                            .shown("warning: the definition's own authority has signed this kubeconfig,"
+                                    + " so it works on the real cluster too. Its key is not secret: delete it"));
         }
         if (BackupKey.isStream(target)) {
             var text = access.kubeconfig().revealText();

@@ -104,7 +104,8 @@ class KeptHostsTest {
         var cluster = Definition.read(define(ONE_MASTER));
         kha(0, "backup ./backup --simulated");
         try (var kha = Kha.over(host -> fail("a host was asked"))) {
-            var said = assertThrows(KhaException.class, () -> kha.restore(cluster, Backup.at(folder.resolve("backup")))).getMessage();
+            var said = assertThrows(KhaException.class, () -> kha.restore(cluster, Backup.at(folder.resolve("backup"))))
+                    .getMessage();
             assertTrue(said.contains("made on simulated hosts"), said);
         }
         kha(0, "restore ./backup --confirm prod");

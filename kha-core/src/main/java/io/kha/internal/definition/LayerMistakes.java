@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
     private static final Pattern ADDRESSES = Pattern.compile(
             "masters|workers|leaving|pools\\[\\d+]\\.hosts|etcd\\.(members|existing\\.endpoints)|endpoint\\.(vip|existing)"
- + "|ssh\\.inventory");
+                    + "|ssh\\.inventory");
 
     void check(Value.Fields merged) {
         // Terraform prints {} where it has no state.
@@ -30,7 +30,8 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
         var other = names.stream().filter(i -> !name(i).equals(name(named))).reduce((first, last) -> last);
         int since = names.get(other.map(names::indexOf).orElse(-1) + 1);
         // The last document that belongs to another cluster.
-        int last = other.map(it -> Math.max(it, masters.get(0) < since ? masters.get(0) : 0)).orElse(-1);
+        int last = other.map(it -> Math.max(it, masters.get(0) < since ? masters.get(0) : 0))
+                .orElse(-1);
         if (other.isPresent()) {
             var theirs = documents.subList(0, last + 1).stream()
                     .map(it -> it.position().layer())
