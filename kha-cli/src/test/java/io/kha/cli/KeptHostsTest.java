@@ -101,14 +101,15 @@ class KeptHostsTest {
 
     @Test
     void aSimulatedBackupNeverReachesRealHosts() throws IOException {
-        var cluster = Definition.read(define(ONE_MASTER));
+        define(ONE_MASTER);
         kha(0, "backup ./backup --simulated");
+        var noDownloads = "programs: {apt: {uri: 'https://packages.example.org/k8s'}}";
+        var cluster = Definition.parse(ONE_MASTER + noDownloads);
         try (var kha = Kha.over(host -> fail("a host was asked"))) {
             var said = assertThrows(KhaException.class, () -> kha.restore(cluster, Backup.at(folder.resolve("backup"))))
                     .getMessage();
             assertTrue(said.contains("made on simulated hosts"), said);
         }
-        kha(0, "restore ./backup --confirm prod");
     }
 
     @Test
