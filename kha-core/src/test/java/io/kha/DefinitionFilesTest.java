@@ -2,15 +2,16 @@ package io.kha;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import io.kha.internal.definition.NormalForm;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -180,15 +180,9 @@ class DefinitionFilesTest {
 
     @Test
     void validatingNeedsNoSecretAndAsksNoUrl() throws IOException {
-        var asked = new AtomicInteger();
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            asked.incrementAndGet();
-            exchange.close();
-        });
-        server.start();
-        try {
-            var url = "http://127.0.0.1:" + server.getAddress().getPort() + "/m.yaml";
+        try (var server = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            server.configureBlocking(false);
+            var url = "http://127.0.0.1:" + server.socket().getLocalPort() + "/m.yaml";
             var text = """
                     network: {manifest: "URL", podSubnet: 10.244.0.0/16}
                     cloudProvider: {external: {controller: "URL"}}
@@ -209,9 +203,7 @@ class DefinitionFilesTest {
             var printed = files.toYaml();
             assertTrue(printed.contains(url) && !printed.contains("horse") && !printed.contains("not-read"), printed);
             assertEquals(13, printed.split("KHA_UNSET", -1).length, printed);
-            assertEquals(0, asked.get());
-        } finally {
-            server.stop(0);
+            assertNull(server.accept(), "nobody has connected");
         }
     }
 
