@@ -60,6 +60,7 @@ class InjectionTest {
             "1.20.2-00",
             "10.0.0.98",
             "10.200.0.0/16",
+            "(benign)",
             "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nbenign\n-----END PGP PUBLIC KEY BLOCK-----\n");
 
     private static final String NAMES =
@@ -71,16 +72,20 @@ class InjectionTest {
                     + " ContainerdSettings.defaultRuntime, ContainerdSettings.root, ContainerdSettings.runtimes key, ContainerdSettings.runtimes value,"
                     + " Dns.limits key, Dns.limits value, Dns.requests key, Dns.requests value, Dns.upstream, Dns.zone,"
                     + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
-                    + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
+                    + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name, Etcd.mergeExtraArgs key, Etcd.mergeExtraArgs value,"
                     + " ExistingEtcd.caFile, ExistingEtcd.certFile, ExistingEtcd.credentials, ExistingEtcd.endpoints, ExistingEtcd.keyFile,"
                     + " Hardening.exempt, Hardening.podSecurity, Images.login, Images.mirror, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
                     + " Kubeadm.file, Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
-                    + " Kubeadm.kubelet value, Kubeadm.patches key, Kubeadm.patches value, Kubeadm.schedulerConfig, Nginx.image,"
+                    + " Kubeadm.kubelet value, Kubeadm.mergeExtraArgs key, Kubeadm.mergeExtraArgs value, Kubeadm.mergeKubeProxy key, Kubeadm.mergeKubeProxy value, Kubeadm.mergeKubelet key, Kubeadm.mergeKubelet value,"
+                    + " Kubeadm.patches key, Kubeadm.patches value, Kubeadm.schedulerConfig, Nginx.image,"
                     + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.issuer, Oidc.usernameClaim, Oidc.usernamePrefix,"
-                    + " OperatingSystem.debianPackages, OperatingSystem.file, OperatingSystem.modules, OperatingSystem.packages, OperatingSystem.ports, OperatingSystem.repository, OperatingSystem.rhelPackages, OperatingSystem.services, OperatingSystem.sysctl key, OperatingSystem.sysctl value,"
+                    + " OperatingSystem.debianPackages, OperatingSystem.file, OperatingSystem.mergeSysctl key, OperatingSystem.mergeSysctl value,"
+                    + " OperatingSystem.modules, OperatingSystem.packages, OperatingSystem.ports, OperatingSystem.repository, OperatingSystem.rhelPackages, OperatingSystem.services, OperatingSystem.sysctl key, OperatingSystem.sysctl value,"
                     + " Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
                     + " Pool.hosts, Pool.hosts address, Pool.hosts name, Pool.kubelet key, Pool.kubelet value, Pool.kubeletArgs key, Pool.kubeletArgs value,"
-                    + " Pool.labels key, Pool.labels value, Pool.maxUnavailable, Pool.named, Pool.taints, SnapshotTimer.folder, Vip.on]";
+                    + " Pool.labels key, Pool.labels value, Pool.maxUnavailable,"
+                    + " Pool.mergeKubelet key, Pool.mergeKubelet value, Pool.mergeKubeletArgs key, Pool.mergeKubeletArgs value, Pool.mergeLabels key, Pool.mergeLabels value,"
+                    + " Pool.named, Pool.taints, SnapshotTimer.folder, Vip.on]";
 
     /** Settings that take no text of these, hostile or harmless, or whose text goes into no file and no command, and why. */
     private static final Map<String, String> NOWHERE = Map.ofEntries(
@@ -114,6 +119,7 @@ class InjectionTest {
             Map.entry("OperatingSystem.services", "the name of a unit that the host is asked for: SystemNamesTest"),
             Map.entry(
                     "OperatingSystem.sysctl value", "it needs the name of a kernel setting beside it: SystemNamesTest"),
+            Map.entry("OperatingSystem.mergeSysctl value", "the same"),
             Map.entry("Addons.keep", "it is only compared with the names of add-ons"),
             Map.entry("Addons.purge", "it is only compared with the names of add-ons"),
             Map.entry("Pki.etcdCa", "the same"),
@@ -128,6 +134,8 @@ class InjectionTest {
             Map.entry("Dns.zone", "a name and an address, which one text is not: DnsDefinitionTest"),
             Map.entry("Pool.labels key", "only the API gets it, and it is checked as a label"),
             Map.entry("Pool.labels value", "only the API gets it, and it is checked as a label"),
+            Map.entry("Pool.mergeLabels key", "the same"),
+            Map.entry("Pool.mergeLabels value", "the same"),
             Map.entry("Pool.maxUnavailable", "a number or a share, for the order of work"),
             Map.entry("Pool.named", "no file or command has the name of a pool"),
             Map.entry("Pool.taints", "it is checked and written in three parts: PoolTest"),

@@ -81,6 +81,9 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
         if (method.getName().matches("cilium|calico")) { // NamedNetworkTest has bad versions
             arguments[1] = method.getName().equals("cilium") ? "1.20.0" : "3.32.1";
         }
+        if (method.getName().equals("manifest")) { // a subnet alone would be taken for a file's name
+            arguments[1] = "text: " + text;
+        }
         if (method.getName().equals("providerId")) {
             arguments[0] = Samples.W1.name();
         }
