@@ -519,7 +519,7 @@ public final class Cluster {
 
         /** Returns the settings so far, which may be invalid. */
         Draft draft() {
-            return Given.changed(values, ManifestUrls::route).draft().normalised();
+            return Given.changed(values, ManifestUrls::route).normalised();
         }
     }
 }

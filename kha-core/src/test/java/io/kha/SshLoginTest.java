@@ -48,6 +48,22 @@ class SshLoginTest {
                 InvalidClusterException.class, () -> cluster.with(c -> c.ssh(s -> s.forHost("w9", h -> h.port(1)))));
     }
 
+    @Test
+    void aKeyInTheHomeFolderIsWrittenForEveryColleague() {
+        var text =
+                Definition.toYaml(Definition.parse(BASE + "ssh: {key: ~/a}\nworkers: [{address: w, ssh: {key: ~/b}}]"));
+        assertTrue(text.contains("~/a") && text.contains("~/b"), text);
+    }
+
+    @Test
+    void aHostThatIsTakenOutTakesItsLoginAlong_andOneThatIsRenamedDoesNotLoseIt() {
+        var cluster = Definition.parse(BASE + "workers: [{name: w1, address: 10.0.0.21, ssh: {user: own}}]");
+        var leaving = cluster.with(c -> c.workers(List.of()).leaving(cluster.workers()));
+        assertEquals(cluster.ssh(), leaving.ssh());
+        assertEquals(Definition.parse(BASE), leaving.with(c -> c.leaving(List.of())));
+        assertThrows(InvalidClusterException.class, () -> cluster.with(c -> c.workers("10.0.0.21")));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ssh: {password: hunter2} | give passwords to Ssh

@@ -110,7 +110,9 @@ public final class DefinitionText {
 
         @Override
         public String path(String where, String absolute) {
-            return references.path(where, absolute);
+            var path = references.path(where, absolute);
+            // Each colleague has keys in another home folder.
+            return where.matches("(.*\\.)?ssh\\.\\w+") ? Environment.abbreviated(path) : path;
         }
 
         @Override

@@ -14,6 +14,12 @@ public final class Environment {
                 : path;
     }
 
+    /** The reverse of {@link #expanded}. */
+    static String abbreviated(String path) {
+        var home = System.getProperty("user.home") + "/";
+        return home.length() > 1 && path.startsWith(home) ? "~/" + path.substring(home.length()) : path;
+    }
+
     /** The name of the JVM's user. */
     public static String user() {
         return System.getProperty("user.name", "unknown");

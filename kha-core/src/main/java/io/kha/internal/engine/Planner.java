@@ -143,6 +143,14 @@ final class Planner {
         return unfit.advised(problems).stream().map(facts.redactor()::clean).toList();
     }
 
+    /** A likely reason why a host cannot be reached any more. */
+    private String lostLogin(Host host) {
+        return cluster.leaving().contains(host)
+                        && cluster.pools().stream().anyMatch(pool -> !pool.ssh().isEmpty())
+                ? " (a leaving host is in no pool: if its pool has a login, copy that to the host)"
+                : "";
+    }
+
     private FleetView view(@Nullable Overlay overlay) {
         return new FleetView(cluster, facts, overlay, job.inventory(), CellBox.PLANNED, now);
     }
@@ -165,7 +173,7 @@ final class Planner {
                 problems.add(
                         Problem.warning(
                                 host.name(),
-                                "the leaving host is neither drained nor reset: " + silence,
+                                "the leaving host is neither drained nor reset: " + silence + lostLogin(host),
                                 "check the address, and keep the host switched off; if the host comes back, an apply that has it in leaving resets it"));
             } else if (silence != null && job.absent().contains(host.name())) {
                 problems.add(Problem.warning(
@@ -176,7 +184,7 @@ final class Planner {
                 var instead = facts.refuses(host)
                         ? ", then plan again"
                         : job.silentAdvice().apply(host, cluster);
-                problems.add(Problem.error(host.name(), silence, facts.remedy(host) + instead));
+                problems.add(Problem.error(host.name(), silence + lostLogin(host), facts.remedy(host) + instead));
             }
         }
         boolean api = !fleet.answering(cluster.masters()).isEmpty(); // there is none without a master

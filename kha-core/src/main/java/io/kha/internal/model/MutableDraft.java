@@ -21,9 +21,13 @@ import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.ServiceProxy;
 import io.kha.SshLogin;
+import io.kha.internal.util.Lists;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The values of a {@link Draft} while they are changed, with their defaults. */
@@ -57,12 +61,14 @@ public final class MutableDraft {
     public @Nullable Hardening hardening;
     public @Nullable Binaries binaries;
     public SshLogin ssh = SshLogin.defaults();
+    private @Nullable Draft earlier;
 
     MutableDraft(String name) {
         this.name = name;
     }
 
     public MutableDraft(Draft draft) {
+        earlier = draft;
         name = draft.name();
         kubernetes = draft.kubernetes();
         masters = draft.masters();
@@ -97,6 +103,24 @@ public final class MutableDraft {
     public void changeDownloads(UnaryOperator<Downloads> change) {
         downloads =
                 Objects.requireNonNull(change.apply(downloads == null ? Downloads.defaults() : downloads), "downloads");
+    }
+
+    /** The draft for the checks. A host that was taken out takes its login along; one that was only renamed must not lose it unseen. */
+    public Draft normalised() {
+        var now = draft().normalised();
+        if (earlier == null || earlier.ssh().hosts().isEmpty()) {
+            return now;
+        }
+        var staying = Lists.concat(now.hosts(), now.leaving()).stream()
+                .flatMap(host -> Stream.of(host.name(), host.address()))
+                .collect(Collectors.toSet());
+        var logins = new HashMap<>(now.ssh().hosts());
+        Lists.concat(earlier.hosts(), earlier.leaving()).stream()
+                .filter(host -> !staying.contains(host.name()) && !staying.contains(host.address()))
+                .forEach(host -> logins.remove(host.name()));
+        var next = new MutableDraft(now);
+        next.ssh = now.ssh().hosts(logins);
+        return next.draft();
     }
 
     public Draft draft() {
