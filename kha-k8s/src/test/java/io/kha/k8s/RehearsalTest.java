@@ -23,11 +23,17 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -103,6 +109,19 @@ class RehearsalTest {
         says("cut off", rehearse(Arrays.copyOf(bytes, bytes.length / 2)).failures());
         cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("B".repeat(42) + "A="))));
         says("lacks a key", rehearse(bytes).failures());
+    }
+
+    @Test
+    void aRealDatabaseIsNotCalledDamaged(@TempDir Path folder) throws Exception {
+        var file = Files.write(folder.resolve("backup.zip"), backedUp());
+        try (var zip = FileSystems.newFileSystem(file);
+                var out = new GZIPOutputStream(Files.newOutputStream(zip.getPath("snapshot.db.gz")))) {
+            var page = new byte[4096];
+            out.write(page);
+            out.write(MessageDigest.getInstance("SHA-256").digest(page));
+        }
+        says("of a real etcd", assertThrows(KhaException.class, () -> kha.rehearse(cluster, Backup.at(file))));
+        says("of a real etcd", kha.apply(kha.restore(cluster, Backup.at(file))));
     }
 
     @Test

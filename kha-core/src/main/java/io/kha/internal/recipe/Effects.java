@@ -251,6 +251,8 @@ final class Effects {
             case "close" -> "closes the port " + objects + " in the firewall of " + hosts.counted(where, "host");
             case "sysctl-back" -> "gives kernel settings their earlier values on " + hosts.counted(where, "host");
             case "roll" -> "replaces the pods of " + objects + ", by a rolling update";
+            case "roll-system" ->
+                "replaces the pods of kube-system, and any of flannel, Calico or Cilium, by a rolling update";
             case "apply" -> "changes the workloads " + objects + "; pods are replaced if their template changes";
             case "delete" -> "deletes the workloads " + objects;
             case "helm-install" -> "Helm installs " + objects;

@@ -26,7 +26,7 @@ final class RehearseScript {
         }
         // The stream ends where the keys begin.
         try (var in = new GZIPInputStream(new ByteArrayInputStream(input))) {
-            var data = in.readAllBytes();
+            var data = Snapshots.database(in);
             var objects = JsonTrees.JSON.readTree(data, 0, data.length - 32).path("objects");
             var counts = new TreeMap<>(Map.of("secrets", 0));
             objects.properties().forEach(each -> counts.merge(kind(each.getKey(), each.getValue()), 1, Integer::sum));

@@ -17,6 +17,7 @@ import io.kha.transport.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
@@ -147,7 +148,7 @@ final class Snapshots {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(
                 Objects.requireNonNull(HostParts.of(host).files.node(arguments.get(1)))
                         .bytes()))) {
-            var data = in.readAllBytes();
+            var data = database(in);
             host.write(
                     arguments.get(0) + "/restored/member",
                     String.join(" ", arguments) + "\n" + new String(data, 0, data.length - 32, StandardCharsets.UTF_8));
@@ -155,6 +156,16 @@ final class Snapshots {
             throw new OpFailure(1, "gzip: " + e.getMessage());
         }
         host.delete(arguments.get(1));
+    }
+
+    /** A simulated database is JSON; etcd's own begins with zeros. */
+    static byte[] database(InputStream in) throws IOException {
+        var data = in.readAllBytes();
+        if (data.length > 0 && data[0] == 0) {
+            throw new OpFailure(
+                    1, "simulated hosts cannot read the database of a real etcd: use real hosts for this backup");
+        }
+        return data;
     }
 
     /** {@code restore-swap DATA}. */

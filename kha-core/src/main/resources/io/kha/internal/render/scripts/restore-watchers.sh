@@ -1,5 +1,5 @@
 # plan: restart the DaemonSets and Deployments of kube-system, flannel, Calico and Cilium
-# effect: roll kube-system kube-flannel tigera-operator calico-system calico-apiserver cilium
+# effect: roll-system
 # etcd's revision has gone back, so their watches would never see a change again (kubernetes#107457).
 for namespace in kube-system kube-flannel tigera-operator calico-system calico-apiserver cilium; do
   within 120 "the API does not list the workloads of $namespace" as_master -n $namespace get daemonsets,deployments \
