@@ -35,9 +35,15 @@ public final class ContainerdSettings {
     /**
      * Sets further runtimes by the names that a RuntimeClass has as its handler. Each is the path of a program that works like runc, such as
      * {@code /usr/bin/nvidia-container-runtime}, or the type of a shim, such as {@code io.containerd.runsc.v1}. kha does not install them.
+     * Replaces what an earlier call has set; {@link #mergeRuntimes} keeps it.
      */
     public ContainerdSettings runtimes(Map<String, String> runtimes) {
         return new ContainerdSettings(root, Given.strings("runtimes", runtimes), defaultRuntime);
+    }
+
+    /** Sets these runtimes, and keeps the others. */
+    public ContainerdSettings mergeRuntimes(Map<String, String> runtimes) {
+        return runtimes(Given.plus(runtimes(), Given.strings("runtimes", runtimes)));
     }
 
     /** Sets the runtime of pods without a RuntimeClass: one of {@link #runtimes()}, or {@code runc}. Pods that run keep theirs. */

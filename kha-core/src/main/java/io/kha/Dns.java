@@ -46,14 +46,30 @@ public final class Dns {
         return new Dns(Optional.of(pods), requests, limits, upstream, zones);
     }
 
-    /** Sets what each pod requests of {@code cpu}, {@code memory} or {@code ephemeral-storage}. The defaults are 100m of CPU and 70Mi of memory. */
+    /**
+     * Sets what each pod requests of {@code cpu}, {@code memory} or {@code ephemeral-storage}. The defaults are 100m of CPU and 70Mi of memory.
+     * Replaces what an earlier call has set; {@link #mergeRequests} keeps it.
+     */
     public Dns requests(Map<String, String> quantities) {
         return new Dns(replicas, sorted(Given.strings("requests", quantities)), limits, upstream, zones);
     }
 
-    /** Sets the limits of each pod, with the names of {@link #requests(Map)}. The default is 170Mi of memory. */
+    /** Sets these requests, and keeps the others. */
+    public Dns mergeRequests(Map<String, String> quantities) {
+        return requests(Given.plus(requests(), Given.strings("requests", quantities)));
+    }
+
+    /**
+     * Sets the limits of each pod, with the names of {@link #requests(Map)}. The default is 170Mi of memory.
+     * Replaces what an earlier call has set; {@link #mergeLimits} keeps it.
+     */
     public Dns limits(Map<String, String> quantities) {
         return new Dns(replicas, requests, sorted(Given.strings("limits", quantities)), upstream, zones);
+    }
+
+    /** Sets these limits, and keeps the others. */
+    public Dns mergeLimits(Map<String, String> quantities) {
+        return limits(Given.plus(limits(), Given.strings("limits", quantities)));
     }
 
     /**

@@ -240,11 +240,17 @@ public final class Kubeadm {
     /**
      * Sets kubeadm's patches of the control plane's static pods, as YAML or JSON. Each has the name of its file for kubeadm, such as {@code
      * kube-apiserver.yaml} or {@code etcd+json.yaml}. A change restarts the patched program, one master at a time. Needs Kubernetes 1.22.
+     * Replaces what an earlier call has set; {@link #mergePatches} keeps it.
      */
     public Kubeadm patches(Map<String, String> patches) {
         var all = new TreeMap<>(Given.strings("patches", patches));
         all.replaceAll((name, text) -> document("patches", text));
         return with(v -> v.patches = Collections.unmodifiableMap(all));
+    }
+
+    /** Sets these patches, and keeps the others. */
+    public Kubeadm mergePatches(Map<String, String> patches) {
+        return patches(Given.plus(patches(), Given.strings("patches", patches)));
     }
 
     /**

@@ -43,6 +43,14 @@ class CommonMistakesTest {
         merges(maps, Pool.masters(), Pool::labels, Pool::mergeLabels);
         merges(maps, Pool.masters(), Pool::kubeletArgs, Pool::mergeKubeletArgs);
         merges(maps, Pool.masters().system(), OperatingSystem::sysctl, OperatingSystem::mergeSysctl);
+        merges(maps, Kubeadm.defaults(), Kubeadm::patches, Kubeadm::mergePatches);
+        merges(maps, Dns.defaults(), Dns::requests, Dns::mergeRequests);
+        merges(maps, Dns.defaults(), Dns::limits, Dns::mergeLimits);
+        merges(
+                maps,
+                OperatingSystem.asFound().containerd(),
+                ContainerdSettings::runtimes,
+                ContainerdSettings::mergeRuntimes);
     }
 
     @Test

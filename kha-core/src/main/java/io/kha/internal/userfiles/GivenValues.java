@@ -36,7 +36,7 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
     public static GivenValues read(List<Path> files) {
         var sources =
                 files.stream().map(file -> file.toAbsolutePath().toString()).toList();
-        var all = new HashMap<Object, @Nullable Object>();
+        var all = new HashMap<String, Object>();
         for (var file : files) {
             var given = GivenFile.read(file).asText(file);
             if (!given.trouble().isEmpty()) {
@@ -47,7 +47,7 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
                 return new GivenValues(
                         sources, Map.of(), (files.size() > 1 ? file.getFileName() + ": " : "") + one.trouble);
             }
-            merge(all, one.tree);
+            Given.mergeInto(all, one.tree);
         }
         return new GivenValues(sources, mapping("values", all), "");
     }
@@ -57,12 +57,12 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
             return new GivenValues(List.of(), Map.of(), "the text of the values is a web page, not YAML");
         }
         try {
-            var all = new HashMap<Object, @Nullable Object>();
+            var all = new HashMap<String, Object>();
             for (var document : YamlDocuments.ofValues(text)) {
                 if (!(document instanceof Map<?, ?> map)) {
                     return new GivenValues(List.of(), Map.of(), "the values are not a mapping");
                 }
-                merge(all, map);
+                Given.mergeInto(all, map);
             }
             return new GivenValues(List.of(), mapping("values", all), "");
         } catch (UnreadableYaml e) {
@@ -73,22 +73,6 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
     /** These values with others laid over them. Values that could not be read stay so, to be reported. */
     public GivenValues plus(Map<String, ?> later) {
         return trouble.isEmpty() ? of(Given.merged(tree, of(later).tree)) : this;
-    }
-
-    /** Helm merges the mappings of several documents or files, and replaces all else. In place, since a file may have very many. */
-    @SuppressWarnings("unchecked") // each mapping in all is a copy that was made here
-    private static void merge(Map<Object, @Nullable Object> all, Map<?, ?> later) {
-        later.forEach((key, value) -> {
-            if (value instanceof Map<?, ?> map) {
-                var inner = all.get(key) instanceof Map<?, ?> old
-                        ? (Map<Object, @Nullable Object>) old
-                        : new HashMap<Object, @Nullable Object>();
-                merge(inner, map);
-                all.put(key, inner);
-            } else {
-                all.put(key, value);
-            }
-        });
     }
 
     private static Map<String, Object> mapping(String name, Map<?, ?> given) {

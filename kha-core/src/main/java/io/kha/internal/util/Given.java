@@ -68,13 +68,26 @@ public final class Given {
     /** One tree laid over another: maps are merged key by key, and in all else the later tree wins. */
     public static Map<String, Object> merged(Map<?, ?> earlier, Map<?, ?> later) {
         var all = new TreeMap<String, Object>();
-        earlier.forEach((key, value) -> all.put(String.valueOf(key), value));
-        later.forEach((key, value) -> all.put(
-                String.valueOf(key),
-                all.get(String.valueOf(key)) instanceof Map<?, ?> old && value instanceof Map<?, ?> map
-                        ? merged(old, map)
-                        : value));
-        return Collections.unmodifiableMap(all);
+        mergeInto(all, earlier);
+        mergeInto(all, later);
+        return all;
+    }
+
+    /** The same in place, for very many trees. Only this method may have filled the first one. */
+    @SuppressWarnings("unchecked") // each map in it is a copy that was made here
+    public static void mergeInto(Map<String, Object> all, Map<?, ?> later) {
+        later.forEach((key, value) -> {
+            var name = String.valueOf(key);
+            if (value instanceof Map<?, ?> map) {
+                var inner = all.get(name) instanceof Map<?, ?> old
+                        ? (Map<String, Object>) old
+                        : new TreeMap<String, Object>();
+                mergeInto(inner, map);
+                all.put(name, inner);
+            } else {
+                all.put(name, value);
+            }
+        });
     }
 
     /** A copy of a list of addresses and DNS names, without blanks around them and in small letters. */

@@ -43,6 +43,9 @@ class SettingsTest {
             "Kubeadm.mergeExtraArgs", // extraArgs
             "Kubeadm.mergeKubelet", // kubelet
             "Kubeadm.mergeKubeProxy", // kubeProxy
+            "Kubeadm.mergePatches", // patches
+            "Dns.mergeLimits", // limits
+            "Dns.mergeRequests", // requests
             "Pool.mergeKubelet", // kubelet
             "Pool.mergeKubeletArgs", // kubeletArgs
             "Pool.mergeLabels", // labels
