@@ -113,6 +113,11 @@ public final class Definition {
         return Schema.text();
     }
 
+    /** The same for {@linkplain DefinitionFiles files that are laid over each other}, in which each key may be missing or null. */
+    public static String partialSchema() {
+        return Schema.partialText();
+    }
+
     static Cluster cluster(DefinitionText definition, Wording wording) {
         var draft = definition.builder().draft();
         var problems = definition.problems(Validation.ofDocument(draft, Instant.now(), wording));

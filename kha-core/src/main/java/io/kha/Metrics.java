@@ -43,21 +43,23 @@ public final class Metrics {
     private final ClusterStatus status;
     private final Optional<Report> report;
     private final Optional<Plan> plan;
+    private final boolean simulated;
 
-    private Metrics(ClusterStatus status, Optional<Report> report, Optional<Plan> plan) {
+    private Metrics(ClusterStatus status, Optional<Report> report, Optional<Plan> plan, boolean simulated) {
         this.status = status;
         this.report = report;
         this.plan = plan;
+        this.simulated = simulated;
     }
 
     /** The metrics of hosts, leaders, etcd, snapshots and certificates. */
     public static Metrics of(ClusterStatus status) {
-        return new Metrics(Objects.requireNonNull(status, "status"), Optional.empty(), Optional.empty());
+        return new Metrics(Objects.requireNonNull(status, "status"), Optional.empty(), Optional.empty(), false);
     }
 
     /** These metrics with the findings of {@link Kha#verify}. */
     public Metrics with(Report findings) {
-        return new Metrics(status, Optional.of(findings), plan);
+        return new Metrics(status, Optional.of(findings), plan, simulated);
     }
 
     /**
@@ -70,7 +72,12 @@ public final class Metrics {
             throw new IllegalArgumentException("the plan is for the cluster "
                     + drift.cluster().name() + ", but the status is that of " + status.cluster());
         }
-        return new Metrics(status, report, Optional.of(drift));
+        return new Metrics(status, report, Optional.of(drift), simulated);
+    }
+
+    /** These metrics with {@code kha_simulated}, which says that they are not of real hosts. */
+    public Metrics simulated() {
+        return new Metrics(status, report, plan, true);
     }
 
     /** All values, in the order of {@link #toString()}. */
@@ -131,6 +138,9 @@ public final class Metrics {
         Gauges() {
             add(MetricFamily.STATUS_TIMESTAMP_SECONDS, status.at().getEpochSecond());
             add(MetricFamily.STATUS_COMPLETE, status.complete());
+            if (simulated) {
+                add(MetricFamily.SIMULATED, 1);
+            }
             for (var host : status.hosts()) {
                 if (host.outForRepair()) {
                     add(MetricFamily.HOST_OUT_FOR_REPAIR, 1, "host", host.name());

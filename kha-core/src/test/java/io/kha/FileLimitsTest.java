@@ -104,6 +104,9 @@ class FileLimitsTest {
             expect("200 levels", copies(1, ".yaml", OBJECT + "[".repeat(8_000_000) + "\t"), read);
             expect("600000 keys", copies(1, ".yaml", "---\n".repeat(8_000_000) + OBJECT), read);
             expect("<>", copies(30, ".yaml", OBJECT + "x".repeat(1 << 20)), read);
+            // With one such arrow, Java takes two bytes for each character.
+            var object = "---\n" + OBJECT + "\u2192" + "x".repeat(320_000) + "\n";
+            expect("<>", copies(1, ".yaml", object.repeat(100)).resolve("0.yaml"), read);
         }
 
         private void others() throws IOException {

@@ -32,7 +32,7 @@ abstract class ClusterCommand extends HostsCommand {
     @Option(
             names = "--simulated",
             description = "Use hosts in memory, which last as long as this command. No real host is contacted.")
-    boolean simulated;
+    private boolean simulated;
 
     @Option(names = "--json", description = "Print the result as JSON, and all else to standard error.")
     boolean json;
@@ -76,12 +76,13 @@ abstract class ClusterCommand extends HostsCommand {
 
     @Override
     final int execute() throws IOException {
-        if (simulated && simulatedIn != null) {
+        if (simulated && simulatedIn.isGiven()) {
             throw new KhaException("--simulated forgets its hosts, and --simulated-in keeps them: give one of the two");
         }
         checkOptions();
-        var cluster = definition();
-        if (simulated) {
+        boolean builds = simulated && needsCluster();
+        var cluster = builds ? files().read() : definition();
+        if (isSimulated()) {
             login.check(cluster, terminal());
         }
         var hosts =
@@ -91,7 +92,7 @@ abstract class ClusterCommand extends HostsCommand {
                 .listener(this::heard)
                 .listener(this::showDownload)
                 .downloadCache(cache.folder(terminal().environment())))) {
-            if (simulated && needsCluster()) {
+            if (builds) {
                 terminal().err().println("Building " + cluster.name() + " on simulated hosts first.");
                 kha.apply(kha.plan(cluster)).orThrow();
             }
@@ -133,7 +134,14 @@ abstract class ClusterCommand extends HostsCommand {
     }
 
     final void result(Object text, Supplier<String> document) {
-        verbatim(terminal().shown(text), document);
+        verbatim(terminal().shown(text), () -> marked(document.get()));
+    }
+
+    /** A script that reads only standard output has to see that the result is not of real hosts. */
+    private String marked(String document) {
+        return isSimulated() && document.startsWith("{")
+                ? "{\n  \"simulated\" : true," + document.substring(1)
+                : document;
     }
 
     /** Prints a report, and returns its exit code. */

@@ -11,6 +11,9 @@ final class HostKeys extends Subcommand {
     @Mixin
     private Login login = new Login();
 
+    @Mixin
+    private SimulatedIn simulatedIn = new SimulatedIn();
+
     @Override
     boolean onlyInspects() {
         return true;
@@ -18,8 +21,8 @@ final class HostKeys extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (terminal().simulatedIn().isPresent()) {
-            terminal().err().println("The hosts are simulated (KHA_SIMULATED), and have no keys.");
+        if (simulatedIn.folder(terminal()).isPresent()) {
+            terminal().err().println("The hosts are simulated, and have no keys.");
             return Main.DONE;
         }
         var unknown = login.ssh(terminal().environment()).unknownHostKeys(definition());

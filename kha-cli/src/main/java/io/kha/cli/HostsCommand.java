@@ -7,21 +7,14 @@ import io.kha.transport.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** A command that works on hosts: real ones, or simulated ones that a folder keeps. */
 abstract class HostsCommand extends Subcommand {
-    @Option(
-            names = "--simulated-in",
-            paramLabel = "FOLDER",
-            description = "Use simulated hosts that this folder keeps between commands. Default: $KHA_SIMULATED.")
-    @Nullable
-    Path simulatedIn;
+    @Mixin
+    SimulatedIn simulatedIn = new SimulatedIn();
 
     @Mixin
     Log log = new Log();
@@ -29,7 +22,7 @@ abstract class HostsCommand extends Subcommand {
     abstract int execute() throws IOException;
 
     boolean isSimulated() {
-        return keptIn().isPresent();
+        return simulatedIn.folder(terminal()).isPresent();
     }
 
     @Override
@@ -38,13 +31,8 @@ abstract class HostsCommand extends Subcommand {
         return log.during(name + (isSimulated() ? ", on simulated hosts" : ""), terminal(), this::execute);
     }
 
-    /** The folder of simulated hosts; empty for real ones. */
-    private Optional<Path> keptIn() {
-        return Optional.ofNullable(simulatedIn).or(terminal()::simulatedIn);
-    }
-
     final Transport hosts(Login login, Function<Path, SimulatedFleet> simulated) {
-        var folder = keptIn();
+        var folder = simulatedIn.folder(terminal());
         if (folder.isEmpty()) {
             return terminal().hosts().apply(login, terminal().environment());
         }
@@ -52,7 +40,7 @@ abstract class HostsCommand extends Subcommand {
                 .err()
                 .println(terminal()
                         .shown("The hosts are simulated, and kept in " + folder.get()
-                                + (simulatedIn == null ? " (KHA_SIMULATED)" : "") + ". No real host is contacted."));
+                                + (simulatedIn.isGiven() ? "" : " (KHA_SIMULATED)") + ". No real host is contacted."));
         return simulated.apply(folder.get());
     }
 

@@ -48,7 +48,7 @@ final class Kubeconfig extends ClusterCommand {
 
     @Override
     boolean onlyInspects() {
-        return !simulated;
+        return true;
     }
 
     @Override

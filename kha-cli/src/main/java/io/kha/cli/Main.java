@@ -51,7 +51,16 @@ public final class Main {
     }
 
     static int run(Terminal terminal, String... args) {
-        return commandLine(terminal, args).execute(Guesses.asOptions(args));
+        try {
+            return commandLine(terminal, args).execute(Guesses.asOptions(args));
+        } catch (OutOfMemoryError e) {
+            long heap = Runtime.getRuntime().maxMemory() >> 20;
+            terminal.err()
+                    .println(terminal.shown("kha has run out of memory (" + e.getMessage() + ") with a heap of " + heap
+                            + " MiB: run the command again with more, as by KHA_JAVA_OPTS=-Xmx" + (heap / 512 + 1)
+                            + "g"));
+            return FAILED;
+        }
     }
 
     static CommandLine commandLine(Terminal terminal, String... args) {
@@ -78,9 +87,11 @@ public final class Main {
                         new Adopt(),
                         new History(),
                         new Diagnose(),
-                        new TakeOver())
+                        new TakeOver(),
+                        new Simulate())
                 .toList();
         needed(all, args).forEach(command -> line.addSubcommand(command.in(terminal)));
+        line.addSubcommand(new SchemaCommand(terminal));
         var completion = new CommandLine(new AutoComplete.GenerateCompletion());
         line.addSubcommand("completion", completion);
         completion

@@ -25,7 +25,7 @@ final class MetricsCommand extends ClusterCommand {
 
     @Override
     boolean onlyInspects() {
-        return noPlan && !simulated;
+        return noPlan;
     }
 
     @Override
@@ -42,7 +42,8 @@ final class MetricsCommand extends ClusterCommand {
     @Override
     int run(Kha kha, Cluster cluster) throws IOException {
         var read = Metrics.of(kha.status(cluster)).with(kha.verify(cluster));
-        var metrics = noPlan ? read : read.with(kha.plan(cluster));
+        var all = noPlan ? read : read.with(kha.plan(cluster));
+        var metrics = isSimulated() ? all.simulated() : all;
         if (out != null) {
             metrics.write(out);
         }

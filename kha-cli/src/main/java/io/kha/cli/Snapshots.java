@@ -29,7 +29,7 @@ final class Snapshots extends ClusterCommand {
 
     @Override
     boolean onlyInspects() {
-        return !simulated;
+        return true;
     }
 
     @Override

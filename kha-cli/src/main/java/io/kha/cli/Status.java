@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 final class Status extends ClusterCommand {
     @Override
     boolean onlyInspects() {
-        return !simulated;
+        return true;
     }
 
     @Override

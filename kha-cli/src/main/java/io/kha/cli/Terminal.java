@@ -4,9 +4,7 @@ import io.kha.transport.Transport;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
@@ -23,13 +21,6 @@ record Terminal(
         Window window,
         Map<String, String> environment,
         BiFunction<Login, Map<String, String>, ? extends Transport> hosts) {
-    /** The folder of simulated hosts that the environment names. */
-    Optional<Path> simulatedIn() {
-        return Optional.ofNullable(environment.get("KHA_SIMULATED"))
-                .filter(name -> !name.isEmpty())
-                .map(Main::path);
-    }
-
     /** A text of the library as the command shows it. */
     String shown(Object text) {
         return window.fit(text.toString());

@@ -18,7 +18,7 @@ final class Verify extends ClusterCommand {
 
     @Override
     boolean onlyInspects() {
-        return !simulated;
+        return true;
     }
 
     @Override

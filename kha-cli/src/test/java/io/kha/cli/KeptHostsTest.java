@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Backup;
 import io.kha.Definition;
 import io.kha.Host;
@@ -100,6 +101,35 @@ class KeptHostsTest {
     }
 
     @Test
+    void aHostIsSwitchedOffAndOn_alsoALeavingOne() throws IOException {
+        var pool = "pools: [{name: inner, ssh: {user: ops}, hosts: [10.0.0.21%s]}]\n";
+        define(ONE_MASTER + pool.formatted(", 10.0.0.22"));
+        kha(0, "apply --yes");
+        kha(1, "simulate", "give --off");
+        kha(1, "simulate --off m1 --on m2", "no host \"m2\"");
+        kha(0, "verify");
+        kha(0, "simulate --off m1");
+        kha(2, "verify", "no route to 10.0.0.11");
+        kha(0, "simulate --on 10.0.0.11");
+        kha(0, "verify");
+        define(ONE_MASTER + pool.formatted("") + "leaving: [10.0.0.22]");
+        kha(0, "simulate --off 10.0.0.22");
+        kha(0, "apply --confirm prod", "neither drained nor reset", "a leaving host is in no pool");
+    }
+
+    @Test
+    void resultsSayThatTheyAreSimulated_andLoginsAreChecked() throws IOException {
+        define(ONE_MASTER);
+        var said = kha(0, "status --json");
+        assertTrue(new ObjectMapper()
+                .readTree(said.substring(said.indexOf('{')))
+                .get("simulated")
+                .booleanValue());
+        kha(0, "metrics --no-plan", "kha_simulated{cluster=\"prod\"} 1");
+        kha(1, "plan --ssh-config ./nothing", "nothing");
+    }
+
+    @Test
     void aSimulatedBackupNeverReachesRealHosts() throws IOException {
         define(ONE_MASTER);
         kha(0, "backup ./backup --simulated");
@@ -157,9 +187,7 @@ class KeptHostsTest {
         kha(0, "history --revision 1", "10.0.0.22");
         kha(0, "reset 10.0.0.21 --confirm prod");
         kha(0, "apply --yes");
-        try (var fleet = fleet()) {
-            fleet.crash(fleet.host("ip-10-0-0-22"));
-        }
+        kha(0, "simulate --off 10.0.0.22");
         kha(2, "verify", "ip-10-0-0-22");
         kha(0, "reset --cluster --absent 10.0.0.22 --confirm prod");
         define(ONE_MASTER);

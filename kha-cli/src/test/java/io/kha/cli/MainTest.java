@@ -88,7 +88,7 @@ class MainTest {
     private Ran kha(int exit, String line, String typed) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var words = Stream.of((line.matches("(|completion|version|help.*|.*--help|.* -f .*)")
+        var words = Stream.of((line.matches("(|completion|schema.*|version|help.*|.*--help|.* -f .*)")
                                 ? line
                                 : line + " -f ./cluster.yaml")
                         .split(" ", -1))
@@ -630,6 +630,24 @@ class MainTest {
     }
 
     @Test
+    void schemasArePrinted_andRealHostsAreNotSwitchedOff() throws IOException {
+        assertTrue(kha(0, "schema").json().has("required"));
+        assertFalse(kha(0, "schema --partial").json().has("required"));
+        kha(1, "simulate --off 10.0.0.11").says("only for simulated hosts");
+    }
+
+    @Test
+    void aFullHeapIsToldInWords() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        fleet.failAlways(
+                point -> {
+                    throw new OutOfMemoryError("Java heap space");
+                },
+                Fault.lostBefore());
+        kha(1, "plan").says("has run out of memory", "KHA_JAVA_OPTS=-Xmx");
+    }
+
+    @Test
     void everyCommandHasHelpWithAnExampleAndCompletion() {
         var commands = kha(0, "--help")
                 .out
@@ -638,7 +656,7 @@ class MainTest {
                 .filter(line -> line.matches("  \\w.*"))
                 .map(line -> line.strip().replaceFirst(" .*", ""))
                 .toList();
-        assertEquals(23, commands.size());
+        assertEquals(25, commands.size());
         var completion = kha(0, "completion");
         for (var command : commands) {
             kha(0, command + " --help").says("Example", "kha " + command);

@@ -51,6 +51,11 @@ class ManualExamplesTest {
                         "\n`kha aply --help`",
                         "\n`kha plan --dif --out`",
                         "\n`kha history --revision seven`",
+                        "\n`wokers: []`",
+                        "\n`ssh: {usr: ops}`",
+                        "\n`ssh: {user: ops`",
+                        "\n`endpoint: nodeproxy`",
+                        "\n`kubeadm.wait: true`",
                         "\n`bin/nothing`",
                         "\n`bin/proof life nothing`",
                         "\n    kha plan --out",
@@ -97,7 +102,10 @@ class ManualExamplesTest {
 
     private static void check(Example example, BiConsumer<Integer, String> report) throws IOException {
         switch (example.mark()) {
-            case Example.INLINE -> shell.check(example, report);
+            case Example.INLINE -> {
+                shell.check(example, report);
+                yaml.readSpan(example.text());
+            }
             case "yaml" -> yaml.read(example.text());
             case "yaml other" -> {
                 YamlExamples.documents(example.text());

@@ -52,6 +52,8 @@ final class YamlExamples {
     private final JsonNode keys;
     private final CertificateAuthority authority;
     private final Leaf client;
+    private final SchemaExamples schema = new SchemaExamples();
+    private String base = "";
 
     YamlExamples(Path temporary) throws IOException {
         this.temporary = temporary;
@@ -94,9 +96,18 @@ final class YamlExamples {
             }
             return;
         }
-        boolean whole = given.has("name") && given.has("kubernetes") && given.has("masters");
+        if (text.startsWith("# base.yaml\n")) {
+            base = text;
+        }
+        boolean whole = given.has("extends") || (given.has("name") && given.has("kubernetes") && given.has("masters"));
         var rest = BASE.lines().filter(line -> !whole && !given.has(line.split(":")[0]));
-        readDefinition(text + String.join("\n", rest.toList()));
+        var definition = text + String.join("\n", rest.toList());
+        readDefinition(definition);
+        schema.checkBlock(YAML.readTree(definition));
+    }
+
+    void readSpan(String text) throws IOException {
+        schema.checkSpan(text);
     }
 
     private void readDefinition(String written) throws IOException {
@@ -140,9 +151,13 @@ final class YamlExamples {
         return Stream.of(node.asText()).filter(it -> it.matches("[\\w.][\\w{}./-]*") && !it.contains(".."));
     }
 
-    private String content(String name) {
+    private String content(String name) throws IOException {
         boolean ca = name.matches("(.*[-_/])?ca[._].*");
-        if (name.matches(".*\\.(crt|pem)")) {
+        if (name.equals("base.yaml")) {
+            return base;
+        } else if (name.equals("outputs.json")) {
+            return Files.readString(Path.of("../kha-examples/environments", name));
+        } else if (name.matches(".*\\.(crt|pem)")) {
             return ca ? authority.certificate() : client.certificate();
         } else if (name.endsWith("key") && (ca || name.contains("client"))) {
             return (ca ? authority.key() : client.key()).revealText();

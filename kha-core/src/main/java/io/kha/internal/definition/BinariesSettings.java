@@ -36,7 +36,7 @@ final class BinariesSettings {
             .optional(
                     "dnsImage",
                     "registry.example.org/coredns:v1.12.1",
-                    "The image of CoreDNS, a full name with a tag.",
+                    "The image of CoreDNS, a full name with a tag. Default: CoreDNS 1.12.1, or 1.7.0 before Kubernetes 1.21, from the repository of Kubernetes' images.",
                     Scalars.TEXT,
                     Binaries::dnsImage,
                     Binaries::dnsImage)

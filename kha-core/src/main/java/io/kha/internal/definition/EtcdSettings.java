@@ -109,7 +109,7 @@ final class EtcdSettings {
             .optional(
                     "image",
                     "quay.io/coreos/etcd:v3.5.36",
-                    "The image of etcd, a full name with a tag. Only for members in containers.",
+                    "The image of etcd, a full name with a tag. Only for members in containers. Default: quay.io/coreos/etcd 3.5, or 3.4 before Kubernetes 1.22.",
                     TEXT,
                     Etcd::image,
                     Etcd::image)

@@ -46,7 +46,7 @@ final class KubeadmSettings {
             .optional(
                     "timeout",
                     "15m",
-                    "For slow hosts: how long kubeadm waits for each thing, such as the control plane. From 5m to 30m.",
+                    "For slow hosts: how long kubeadm waits for each thing, such as the control plane. From 5m to 30m. Default: kubeadm's own limits, such as 4m for the control plane.",
                     Scalars.TIME_SPAN,
                     Kubeadm::timeout,
                     Kubeadm::timeout)

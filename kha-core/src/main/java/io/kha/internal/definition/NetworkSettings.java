@@ -7,6 +7,7 @@ import io.kha.Addon;
 import io.kha.Cni;
 import io.kha.DualStack;
 import io.kha.internal.model.NetworkChart;
+import io.kha.internal.render.Flannel;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.YesNo;
 import java.util.Map;
@@ -68,14 +69,15 @@ final class NetworkSettings {
                             .optional(
                                     "image",
                                     "registry.example.org/flannel:v0.27.4",
-                                    "The image of flannel, a full name with a tag.",
+                                    "The image of flannel, a full name with a tag. Default: " + Flannel.IMAGE + ".",
                                     TEXT,
                                     Cni::image,
                                     Cni::image)
                             .optional(
                                     "pluginImage",
                                     "registry.example.org/flannel-cni-plugin:v1.8.0-flannel1",
-                                    "The image of flannel's CNI plugin, a full name with a tag.",
+                                    "The image of flannel's CNI plugin, a full name with a tag. Default: "
+                                            + Flannel.PLUGIN_IMAGE + ".",
                                     TEXT,
                                     Cni::pluginImage,
                                     Cni::pluginImage)

@@ -6,6 +6,7 @@ import java.util.Locale;
 public enum MetricFamily {
     STATUS_TIMESTAMP_SECONDS("When kha has read the cluster."),
     STATUS_COMPLETE("Whether all hosts have answered, and all of the status could be read."),
+    SIMULATED("Always 1; only if the hosts are simulated."),
     HOST_REACHABLE("Whether kha has reached the host."),
     HOST_OUT_FOR_REPAIR("Always 1; only for a host that is out for repair, which kha does not try to reach."),
     NODE_READY("Whether the host's node is Ready."),

@@ -14,8 +14,8 @@ import java.util.Map;
 
 /** flannel's objects in the cluster, from kha's manifest and the cluster's values. */
 public final class Flannel {
-    private static final String IMAGE = "ghcr.io/flannel-io/flannel:v0.27.4";
-    private static final String PLUGIN_IMAGE =
+    public static final String IMAGE = "ghcr.io/flannel-io/flannel:v0.27.4";
+    public static final String PLUGIN_IMAGE =
             "ghcr.io/flannel-io/flannel-cni-plugin:v1.8.0-flannel1"; // of the same manifest
 
     private Flannel() {}

@@ -1,0 +1,63 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.KhaException;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "simulate",
+        description = "Switches simulated hosts off or on. Never touches real ones.",
+        footer = {"%nExamples:", "  kha simulate --off 10.0.0.11", "  kha simulate --on 10.0.0.11"})
+final class Simulate extends Subcommand {
+    @Option(names = "--off", paramLabel = "HOST", split = ",", description = "These hosts lose power.")
+    private List<String> off = new ArrayList<>();
+
+    @Option(names = "--on", paramLabel = "HOST", split = ",", description = "These hosts boot.")
+    private List<String> on = new ArrayList<>();
+
+    @Mixin
+    private SimulatedIn simulatedIn = new SimulatedIn();
+
+    @Override
+    boolean onlyInspects() {
+        return true;
+    }
+
+    @Override
+    public Integer call() {
+        var folder = simulatedIn
+                .folder(terminal())
+                .orElseThrow(
+                        () -> new KhaException(
+                                "this command is only for simulated hosts: name their folder with --simulated-in or KHA_SIMULATED"));
+        if (off.isEmpty() && on.isEmpty()) {
+            throw new KhaException("no host is named: give --off HOST or --on HOST");
+        }
+        var cluster = definition();
+        try (var fleet = SimulatedFleet.keptIn(folder, cluster)) {
+            var crashing = off.stream().map(word -> host(word, fleet, cluster)).toList();
+            var booting = on.stream().map(word -> host(word, fleet, cluster)).toList();
+            crashing.forEach(fleet::crash);
+            booting.forEach(fleet::boot);
+            fleet.advance(Duration.ofMinutes(1)); // until Kubernetes notices it
+        }
+        off.forEach(word -> terminal().out().println("The simulated host " + word + " is off."));
+        on.forEach(word -> terminal().out().println("The simulated host " + word + " is on."));
+        return Main.DONE;
+    }
+
+    /** The fleet also has the hosts that are leaving, or have left. */
+    private static SimulatedHost host(String word, SimulatedFleet fleet, Cluster cluster) {
+        return fleet.hosts().stream()
+                .filter(host -> host.name().equals(word) || host.address().equals(word))
+                .findFirst()
+                .orElseGet(() -> fleet.host(cluster.host(word).name()));
+    }
+}

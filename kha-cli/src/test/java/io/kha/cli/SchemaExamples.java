@@ -1,0 +1,73 @@
+package io.kha.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import com.networknt.schema.ValidationMessage;
+import io.kha.Definition;
+import io.kha.KhaException;
+import java.io.IOException;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Holds the YAML of the manual against the schemas, as an editor does. */
+final class SchemaExamples {
+    /** Keys in sentences that are not the definition's: of Kubernetes, the kubelet, and the charts of Cilium and Calico. */
+    private static final Set<String> OTHERS = Set.of(
+            "ipFamilyPolicy",
+            "imagePullPolicy",
+            "storageClassName",
+            "minReadySeconds",
+            "failSwapOn",
+            "routingMode",
+            "underlayProtocol",
+            "linuxDataplane",
+            "operator.replicas");
+
+    private static final JsonSchemaFactory VALIDATORS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7);
+
+    private final JsonNode whole;
+    private final JsonNode partial;
+
+    SchemaExamples() throws IOException {
+        whole = new ObjectMapper().readTree(Definition.schema());
+        partial = new ObjectMapper().readTree(Definition.partialSchema());
+    }
+
+    void checkBlock(JsonNode definition) {
+        for (var schema : definition.has("extends") ? Set.of(partial) : Set.of(whole, partial)) {
+            var errors = errors(schema, definition);
+            if (!errors.isEmpty()) {
+                throw new KhaException("the schema refuses it: " + errors);
+            }
+        }
+    }
+
+    /** A sentence does not say where its keys belong, so any place will do. */
+    void checkSpan(String text) throws IOException {
+        if (!text.matches("\\{?[\\w./-]+: .*")) {
+            return;
+        }
+        var written = YamlExamples.documents(text).get(0);
+        var key = written.fieldNames().next();
+        if (OTHERS.contains(key) || key.contains("/")) { // a label or an annotation
+            return;
+        }
+        var given = YamlExamples.documents(text.replaceFirst("^(\\w+)\\.(.*)", "$1: {$2}"))
+                .get(0);
+        if (places(partial).noneMatch(place -> errors(place, given).isEmpty())) {
+            throw new KhaException("no place in the schema takes " + text);
+        }
+    }
+
+    private static Stream<JsonNode> places(JsonNode schema) {
+        return Stream.concat(
+                Stream.of(schema).filter(it -> it.has("properties")),
+                schema.valueStream().flatMap(SchemaExamples::places));
+    }
+
+    private static Set<ValidationMessage> errors(JsonNode schema, JsonNode value) {
+        return VALIDATORS.getSchema(schema).validate(value);
+    }
+}
