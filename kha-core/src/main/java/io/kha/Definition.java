@@ -113,7 +113,7 @@ public final class Definition {
         return Schema.text();
     }
 
-    /** The same for {@linkplain DefinitionFiles files that are laid over each other}, in which each key may be missing or null. */
+    /** The same for {@linkplain DefinitionFiles files that are laid over each other}, and so may lack or remove keys. */
     public static String partialSchema() {
         return Schema.partialText();
     }

@@ -73,7 +73,7 @@ final class History extends HostsCommand {
                 .findFirst()
                 .orElseThrow(() -> new KhaException("the history has no revision " + wanted + ", only "
                         + all.stream().map(Revision::number).toList()));
-        out.print(json ? ClusterCommand.document(fields(revision)) + "\n" : revision.definition());
+        terminal().printFile(json ? ClusterCommand.document(fields(revision)) + "\n" : revision.definition());
         terminal().err().print(needs(revision, terminal()));
         return Main.DONE;
     }

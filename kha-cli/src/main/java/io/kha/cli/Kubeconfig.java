@@ -71,7 +71,7 @@ final class Kubeconfig extends ClusterCommand {
         }
         if (BackupKey.isStream(target)) {
             var text = access.kubeconfig().revealText();
-            verbatim(text, () -> document(Map.of("kubeconfig", text)));
+            terminal().printFile(json ? document(Map.of("kubeconfig", text)) + "\n" : text);
             return Main.DONE;
         }
         var warnings = new ArrayList<Problem>();

@@ -1,7 +1,6 @@
 package io.kha.cli;
 
 import io.kha.Definition;
-import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -10,7 +9,9 @@ import picocli.CommandLine.Option;
         description = "Prints the JSON Schema by which editors complete and check a definition.",
         footer = {"%nExample:", "  kha schema >cluster.schema.json"})
 final class SchemaCommand implements Runnable {
-    @Option(names = "--partial", description = "For files that are laid over each other: no key is required.")
+    @Option(
+            names = "--partial",
+            description = "For files that are laid over each other, and so may lack or remove keys.")
     private boolean partial;
 
     private final Terminal terminal;
@@ -21,7 +22,6 @@ final class SchemaCommand implements Runnable {
 
     @Override
     public void run() {
-        var schema = partial ? Definition.partialSchema() : Definition.schema();
-        terminal.out().writeBytes(schema.getBytes(StandardCharsets.UTF_8));
+        terminal.printFile(partial ? Definition.partialSchema() : Definition.schema());
     }
 }

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,10 @@ final class Simulate extends Subcommand {
                                 "this command is only for simulated hosts: name their folder with --simulated-in or KHA_SIMULATED"));
         if (off.isEmpty() && on.isEmpty()) {
             throw new KhaException("no host is named: give --off HOST or --on HOST");
+        }
+        if (!Files.isDirectory(folder)) {
+            throw new KhaException(
+                    "there are no simulated hosts in " + folder + ": check the folder's name, or run kha apply first");
         }
         var cluster = definition();
         try (var fleet = SimulatedFleet.keptIn(folder, cluster)) {

@@ -1,6 +1,5 @@
 package io.kha.cli;
 
-import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,7 +20,7 @@ final class Validate extends Subcommand {
     @Override
     public Integer call() {
         if (print) {
-            terminal().out().writeBytes(files().toYaml().getBytes(StandardCharsets.UTF_8)); // in any locale
+            terminal().printFile(files().toYaml());
         } else {
             files().validate(login.ssh(terminal().environment())::check)
                     .forEach(warning -> terminal().err().println(terminal().shown("warning: " + warning)));

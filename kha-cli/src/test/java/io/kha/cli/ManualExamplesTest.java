@@ -52,6 +52,7 @@ class ManualExamplesTest {
                         "\n`kha plan --dif --out`",
                         "\n`kha history --revision seven`",
                         "\n`wokers: []`",
+                        "\n`{nme: shop, remove: true}`",
                         "\n`ssh: {usr: ops}`",
                         "\n`ssh: {user: ops`",
                         "\n`endpoint: nodeproxy`",

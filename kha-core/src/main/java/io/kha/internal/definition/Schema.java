@@ -41,8 +41,13 @@ public final class Schema {
         }
         if (whole.get("items") instanceof Map<?, ?> entry
                 && Shape.of(Stream.of(entry)).needsName()) {
-            var removal =
-                    of("type", "object", "required", List.of("remove"), "properties", of("remove", of("const", true)));
+            var removal = of(
+                    "type",
+                    "object",
+                    "required",
+                    List.of("name", "remove"),
+                    "properties",
+                    of("remove", of("const", true)));
             schema.put("items", of("required", List.of("name"), "anyOf", List.of(partial(entry), removal)));
         }
         return schema;
