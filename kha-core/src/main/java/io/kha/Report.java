@@ -37,10 +37,19 @@ public record Report(List<String> checks, List<Finding> findings) {
     public String toString() {
         var text = new StringBuilder((healthy() ? "healthy: " : "NOT healthy: ") + Plan.counted(checks.size(), "check")
                 + ", " + Plan.counted(findings.size(), "finding"));
-        findings.forEach(f -> text.append("\n  ").append(f));
+        findings.forEach(f -> text.append("\n  ").append(shown(f)));
         var leaders = CheckIds.leaders(checks);
         return leaders.isEmpty()
                 ? text.toString()
                 : text.append("\n  ").append(leaders).toString();
+    }
+
+    /** Nobody would find a remedy at the end of several lines of text. */
+    private static String shown(Finding finding) {
+        var text = finding.toString();
+        return finding.what().length() <= 240 || finding.remedy().isEmpty()
+                ? text
+                : text.substring(0, text.length() - finding.remedy().length()).stripTrailing() + "\n    "
+                        + finding.remedy();
     }
 }

@@ -106,6 +106,7 @@ class KeptHostsTest {
         define(ONE_MASTER + pool.formatted(", 10.0.0.22"));
         kha(0, "apply --yes");
         kha(1, "simulate", "give --off");
+        kha(1, "simulate --off m1 --simulated-in ./typo", "no simulated hosts in");
         kha(1, "simulate --off m1 --on m2", "no host \"m2\"");
         kha(0, "verify");
         kha(0, "simulate --off m1");
@@ -115,6 +116,63 @@ class KeptHostsTest {
         define(ONE_MASTER + pool.formatted("") + "leaving: [10.0.0.22]");
         kha(0, "simulate --off 10.0.0.22");
         kha(0, "apply --confirm prod", "neither drained nor reset", "a leaving host is in no pool");
+    }
+
+    @Tag("slow")
+    @Test
+    void theAdviceForHostsThatAreAwayCanBeFollowed() throws IOException {
+        kha(0, "init");
+        var text =
+                Files.readString(folder.resolve("cluster.yaml")).replaceFirst("kubernetes: .*", "kubernetes: 1.36.4");
+        define(text);
+        kha(0, "apply --yes");
+        kha(0, "simulate --off 10.0.0.11");
+        kha(1, "plan", "--absent ip-10-0-0-11");
+        define(text.replace("1.36.4", "1.37.2"));
+        var said = kha(1, "plan", "an upgrade needs all masters, and some do not answer");
+        assertFalse(said.contains("--absent") || said.contains("add all masters"), said);
+
+        text = text.replace("10.0.0.11", "10.0.0.14");
+        define(text + "leaving: [10.0.0.11]");
+        kha(0, "apply --confirm prod");
+        kha(0, "simulate --on 10.0.0.11");
+        kha(0, "verify", "ip-10-0-0-11 is leaving, but is still a node or has come back: apply");
+        kha(0, "apply --confirm prod");
+
+        define(text);
+        kha(0, "simulate --off 10.0.0.12,10.0.0.14");
+        said = kha(1, "plan", "--survivor ip-10-0-0-13", "delete the lost hosts from the definition");
+        assertFalse(said.contains("--absent"), said);
+        kha(2, "verify", "\n    if more than half of etcd's members can come back");
+        kha(0, "backup ./backup --survivor 10.0.0.13");
+        define(text.replace("10.0.0.12", "10.0.0.15").replace("10.0.0.14", "10.0.0.16"));
+        assertFalse(kha(0, "restore ./backup --confirm prod").contains("the only apiserver"));
+        kha(0, "verify");
+    }
+
+    @Tag("slow")
+    @Test
+    void anUpgradeIsTakenBackAsTheManualSays() throws IOException {
+        var text = ONE_MASTER + "workers: [10.0.0.21]\naddons: {install: [{name: web, manifests: web.yaml}]}";
+        Files.writeString(folder.resolve("web.yaml"), """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: web, namespace: default}
+                spec:
+                  selector: {matchLabels: {app: web}}
+                  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "web:1"}]}}
+                """);
+        define(text);
+        kha(0, "apply --yes");
+        define(text.replace("1.36.4", "1.37.2"));
+        kha(0, "apply --yes", "compares the workloads default/web");
+        kha(0, "backup ./before --snapshot " + kha(0, "snapshots").replaceFirst("(?s).*(m1:\\S+).*", "$1"));
+        define(text);
+        kha(1, "plan", "except by restoring");
+        kha(1, "restore ./before --confirm prod", "kha reset --cluster");
+        kha(0, "reset --cluster --confirm prod");
+        kha(0, "restore ./before --confirm prod");
+        kha(0, "verify");
     }
 
     @Test

@@ -45,6 +45,7 @@ final class Planner {
     private final Survey survey;
     private final Instant now;
     private final UnfitWorkers unfit;
+    private final AbsenceProblems absent;
 
     private final List<PlannedStep> steps = new ArrayList<>();
     private final Map<String, List<Op>> ops = new HashMap<>();
@@ -66,6 +67,7 @@ final class Planner {
         this.facts = facts;
         this.survey = survey;
         this.now = now;
+        this.absent = new AbsenceProblems(cluster, facts, job);
         this.unfit = new UnfitWorkers(cluster, facts, job);
     }
 
@@ -140,15 +142,9 @@ final class Planner {
     }
 
     List<Problem> problems() {
-        return unfit.advised(problems).stream().map(facts.redactor()::clean).toList();
-    }
-
-    /** A likely reason why a host cannot be reached any more. */
-    private String lostLogin(Host host) {
-        return cluster.leaving().contains(host)
-                        && cluster.pools().stream().anyMatch(pool -> !pool.ssh().isEmpty())
-                ? " (a leaving host is in no pool: if its pool has a login, copy that to the host)"
-                : "";
+        return absent.advised(unfit.advised(problems)).stream()
+                .map(facts.redactor()::clean)
+                .toList();
     }
 
     private FleetView view(@Nullable Overlay overlay) {
@@ -164,29 +160,7 @@ final class Planner {
         problems.addAll(cluster.warnings());
         var overlay = new Overlay(facts);
         var fleet = view(overlay);
-        for (var host : graph.hosts()) {
-            var silence = facts.silence(host);
-            var leftOut = facts.leftOut(host);
-            if (leftOut != null) {
-                problems.add(leftOut);
-            } else if (silence != null && cluster.leaving().contains(host) && !facts.refuses(host)) {
-                problems.add(
-                        Problem.warning(
-                                host.name(),
-                                "the leaving host is neither drained nor reset: " + silence + lostLogin(host),
-                                "check the address, and keep the host switched off; if the host comes back, an apply that has it in leaving resets it"));
-            } else if (silence != null && job.absent().contains(host.name())) {
-                problems.add(Problem.warning(
-                        host.name(),
-                        "the host is left out as requested: " + silence,
-                        "bring the host back, then plan again"));
-            } else if (silence != null && !host.equals(Fleet.API)) {
-                var instead = facts.refuses(host)
-                        ? ", then plan again"
-                        : job.silentAdvice().apply(host, cluster);
-                problems.add(Problem.error(host.name(), silence + lostLogin(host), facts.remedy(host) + instead));
-            }
-        }
+        graph.hosts().forEach(host -> absent.problem(host).ifPresent(problems::add));
         boolean api = !fleet.answering(cluster.masters()).isEmpty(); // there is none without a master
         for (var node : graph.nodes()) {
             if (node.isGate()) {

@@ -110,7 +110,7 @@ public record ClusterJob(
 
     private static Job restore(Job apply, Recipe recipe) {
         BiFunction<Host, Cluster, String> advice = (host, cluster) ->
-                "; or switch the host off, and define a bare host in its place or none; a worker can be left out by its name, as the call's last argument";
+                "; or keep it switched off, and delete it from the definition or put a bare host in its place";
         var workers = workers(recipe, Remedy.RESTORE_WITHOUT, true);
         return new ClusterJob(
                 recipe, apply.inventory(), apply.absent(), advice, workers, fleet -> Optional.empty(), fleet -> {});

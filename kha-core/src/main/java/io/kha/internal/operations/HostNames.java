@@ -47,7 +47,8 @@ public final class HostNames {
                     && (!cluster.workers().contains(host)
                             || cluster.etcdMembers().contains(host))) {
                 throw new IllegalArgumentException(
-                        host + " cannot be left out: only workers that are not members of etcd can");
+                        host
+                                + " cannot be left out: only workers that are not members of etcd can. If it is lost, keep it switched off, and delete it from the definition or put a bare host in its place");
             }
         }
         return names;

@@ -4,6 +4,7 @@ import io.kha.Highlight;
 import io.kha.PlannedStep;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -48,6 +49,9 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
     private Optional<String> reason(PlannedStep step) {
         if (!hosts.runs(hosts.named(step.host()))) {
             return Optional.of("not in the cluster, and is set up");
+        }
+        if (StepId.DRAINS_ENDED.is(step) && StepId.DRAINS_PACED.isAmong(plan.steps())) {
+            return Optional.empty(); // they are this plan's own
         }
         return (changes(step) && !step.open())
                         || plan.steps().stream().noneMatch(other -> changes(other) && !other.open())

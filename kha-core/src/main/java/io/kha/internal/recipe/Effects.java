@@ -93,8 +93,13 @@ final class Effects {
                     && host.equals(Fleet.API)
                     && StepId.of(step.id()).isPresent();
             var ops = bound ? List.<Op>of() : plan.ops().apply(step);
+            var undecided = step.open()
+                    && StepId.behind(step.id())
+                            .filter(id -> id == StepId.MANIFESTS || id == StepId.MANIFESTS_OBJECTS)
+                            .isPresent();
             Stream.concat(ops.stream().flatMap(op -> acts(op, host)), declared(placement, host, ops))
                     .filter(act -> hosts.runs(host) || act.verb().equals("wipe"))
+                    .map(act -> undecided && act.verb().equals("apply") ? new Act("compare", act.object()) : act)
                     .forEach(act -> found.computeIfAbsent(act, any -> new LinkedHashSet<>())
                             .addAll(affected(act, placement, host)));
         }
@@ -254,6 +259,9 @@ final class Effects {
             case "roll-system" ->
                 "replaces the pods of kube-system, and any of flannel, Calico or Cilium, by a rolling update";
             case "apply" -> "changes the workloads " + objects + "; pods are replaced if their template changes";
+            case "compare" ->
+                "compares the workloads " + objects
+                        + " during the apply; pods are replaced only if their template differs";
             case "delete" -> "deletes the workloads " + objects;
             case "helm-install" -> "Helm installs " + objects;
             case "helm-upgrade" -> "Helm upgrades " + objects + "; pods that it changes are replaced";

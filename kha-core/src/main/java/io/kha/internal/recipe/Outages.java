@@ -58,6 +58,9 @@ public final class Outages {
         if (felt.contains(Outage.APISERVER_RESTART) || felt.contains(Outage.RESTORE)) {
             felt.remove(Outage.ETCD_RESTART); // the plan already says that the API is away
         }
+        if (felt.contains(Outage.RESTORE)) {
+            felt.remove(Outage.APISERVER_RESTART);
+        }
         if (felt.contains(Outage.RESTORE) && apiservers(fleet).isEmpty()) {
             felt.remove(Outage.RESTORE);
             felt.add(Outage.RESTORE_WITHOUT_API);

@@ -166,7 +166,7 @@ public enum StepId {
     }
 
     /** Like {@link #of}, but also for the id of an add-on's step, and of a stage's. */
-    static Optional<StepId> behind(String id) {
+    public static Optional<StepId> behind(String id) {
         return of(id).or(() -> EnumSet.range(CHART, STAGE_OVER).stream()
                 .filter(step -> step.compareTo(STAGE_ALLOWED) < 0
                         ? id.startsWith(step.ofAddon(""))

@@ -53,7 +53,7 @@ public final class SurvivingMembers {
                         ? ", which tells if one of " + survivors.subList(1, survivors.size()) + " has newer data"
                         : "")
                 + ", then " + Remedy.RESTORE.applied(fleet.cluster())
-                + ". For the restore, define bare hosts in place of the lost ones or leave them out,"
+                + ". Before the restore, delete the lost hosts from the definition or put bare ones in their place;"
                 + " name none in leaving, and keep lost hosts switched off";
     }
 

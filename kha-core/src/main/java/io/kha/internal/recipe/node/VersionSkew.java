@@ -81,10 +81,12 @@ public final class VersionSkew {
         var from = Version.parse(has);
         var what = "the node has Kubernetes " + from + ", not " + to;
         if (from.minor() > to.minor()) {
-            return Optional.of(Decision.refused(
-                    name,
-                    what,
-                    "define " + from + " or a later version; Kubernetes has no way back to an earlier minor version"));
+            return Optional.of(
+                    Decision.refused(
+                            name,
+                            what,
+                            "define " + from
+                                    + " or a later version; Kubernetes has no way back to an earlier minor version, except by restoring a backup of that time onto bare hosts"));
         }
         if (!new Release(from).isMaintained()) {
             return Optional.of(Decision.refused(name, what, "define " + from + "; kha upgrades clusters from 1.15 on"));

@@ -113,7 +113,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         if (restore.swaps() && !cluster.leaving().isEmpty()) {
             reasons.add(
                     "a restore does not take hosts out",
-                    "leave the leaving hosts out of the definition, and keep them switched off");
+                    "delete the leaving hosts from the definition, and keep them switched off");
         }
     }
 

@@ -8,6 +8,7 @@ import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -100,7 +101,15 @@ final class NodesHealthy extends ApiCheck {
                                 .noneMatch(a -> known.contains(a.text("address"))))
                 .map(Doc::name)
                 .sorted()
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        for (var host : cluster.leaving()) {
+            if (others.remove(host.name())) {
+                findings.warning(
+                        "",
+                        host + " is leaving, but is still a node or has come back",
+                        "apply a plan, which takes it out and resets it");
+            }
+        }
         if (!others.isEmpty()) {
             findings.warning(
                     "",

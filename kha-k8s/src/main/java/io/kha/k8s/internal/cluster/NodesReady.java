@@ -27,7 +27,7 @@ public final class NodesReady extends AwaitReady {
 
     /** The remedy. */
     static final String KEEP =
-            "if an upgrade has begun, plan and apply it again; otherwise define the version that the nodes have. A kubelet that was replaced by hand needs a restart";
+            "apply a plan if the node has missed an upgrade or one was interrupted; otherwise define the version that the nodes have. A kubelet that was replaced by hand needs a restart";
 
     /** How a host becomes a node that is none: a kubelet says once, when it starts, that it is there. */
     static final String JOIN =

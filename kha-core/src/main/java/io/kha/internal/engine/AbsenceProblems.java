@@ -1,0 +1,75 @@
+package io.kha.internal.engine;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Problem;
+import io.kha.step.Fleet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a plan says of hosts that do not answer or are left out. */
+final class AbsenceProblems {
+    private static final String AGAIN = ", then plan again";
+
+    private final Cluster cluster;
+    private final Facts facts;
+    private final Job job;
+    private final Map<Problem, Host> errors = new HashMap<>();
+
+    AbsenceProblems(Cluster cluster, Facts facts, Job job) {
+        this.cluster = cluster;
+        this.facts = facts;
+        this.job = job;
+    }
+
+    Optional<Problem> problem(Host host) {
+        var silence = facts.silence(host);
+        var leftOut = facts.leftOut(host);
+        if (leftOut != null || silence == null || host.equals(Fleet.API)) {
+            return Optional.ofNullable(leftOut);
+        }
+        if (cluster.leaving().contains(host) && !facts.refuses(host)) {
+            return Optional.of(
+                    Problem.warning(
+                            host.name(),
+                            "the leaving host is neither drained nor reset: " + silence + lostLogin(host),
+                            "check the address, and keep the host switched off; if the host comes back, an apply that has it in leaving resets it"));
+        }
+        if (job.absent().contains(host.name())) {
+            return Optional.of(Problem.warning(
+                    host.name(), "the host is left out as requested: " + silence, "bring the host back" + AGAIN));
+        }
+        var instead = facts.refuses(host) ? AGAIN : job.silentAdvice().apply(host, cluster);
+        var error = Problem.error(host.name(), silence + lostLogin(host), facts.remedy(host) + instead);
+        errors.put(error, host);
+        return Optional.of(error);
+    }
+
+    /** A likely reason why a host cannot be reached any more. */
+    private String lostLogin(Host host) {
+        return cluster.leaving().contains(host)
+                        && cluster.pools().stream().anyMatch(pool -> !pool.ssh().isEmpty())
+                ? " (a leaving host is in no pool: if its pool has a login, copy that to the host)"
+                : "";
+    }
+
+    /** Takes back the advice to plan without a master or a member of etcd, if that plan would be refused too. */
+    List<Problem> advised(List<Problem> problems) {
+        boolean offered =
+                job.workerAdvice().filter(advice -> !advice.alsoSilent()).isPresent();
+        boolean inVain =
+                problems.stream().anyMatch(it -> it.severity() == Problem.Severity.ERROR && !errors.containsKey(it));
+        return offered && inVain ? problems.stream().map(this::withoutOffer).toList() : problems;
+    }
+
+    private Problem withoutOffer(Problem problem) {
+        var host = errors.get(problem);
+        return host != null
+                        && (cluster.masters().contains(host)
+                                || cluster.etcdMembers().contains(host))
+                ? Problem.error(problem.where(), problem.what(), facts.remedy(host) + AGAIN)
+                : problem;
+    }
+}
