@@ -443,7 +443,9 @@ class UndoRestoreTest {
         cluster = cluster.with(c -> c.workers(hosts.subList(3, 5)));
         var backup = backedUp();
         fleet.crash(host(4));
-        says(kha.restore(cluster, backup).errors(), "a worker can be left out");
+        says(
+                kha.restore(cluster, backup).errors(),
+                "leave the worker out for now: restore(cluster, backup, \"ip-10-0-0-5\")");
         assertThrows(
                 IllegalArgumentException.class,
                 () -> kha.restore(cluster, backup, hosts.get(0).name()));
