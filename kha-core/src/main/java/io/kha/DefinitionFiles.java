@@ -78,7 +78,7 @@ public final class DefinitionFiles {
     }
 
     /**
-     * {@linkplain #validate Validates} the files, and returns them as one definition with absolute paths and without defaults. Secrets
+     * {@linkplain #validate Validates} the files, and returns them as one definition without relative paths or defaults. Secrets
      * stay references. It reads back as an equal cluster, unless a plain value looks secret: that becomes {@code <not-recorded>}.
      */
     public String toYaml() {
