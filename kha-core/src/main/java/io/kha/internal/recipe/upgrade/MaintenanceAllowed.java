@@ -90,19 +90,20 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                 .map(ApiLists::name)
                 .filter(name -> !known.contains(name))
                 .findFirst()
-                .map(name -> fleet.cluster().masters().stream()
-                                .anyMatch(host -> host.name().equals(name) && !fleet.answers(host))
-                        ? ControlPlane.needsAll(fleet, work)
-                        : Decision.refused(
-                                name,
-                                work + " needs all masters, and this master would stay behind",
-                                fleet.cluster().leaving().stream()
-                                                .anyMatch(host -> host.name().equals(name))
-                                        ? "a master that answers cannot leave during " + work
-                                                + ": keep it among the masters until that is finished. If it has not begun, you can also let the master leave first, in an apply that changes nothing else"
-                                        : "add all masters to the definition. If this one is to go, apply the definition with it in "
-                                                + Remedy.LEAVING.in(fleet)
-                                                + " first; a dead master can leave in the same apply"));
+                .map(name -> staysBehind(name, fleet, work));
+    }
+
+    private static Decision staysBehind(String name, Fleet fleet, String work) {
+        var cluster = fleet.cluster();
+        if (cluster.masters().stream().anyMatch(host -> host.name().equals(name) && !fleet.answers(host))) {
+            return ControlPlane.needsAll(fleet, work);
+        }
+        var remedy = cluster.leaving().stream().anyMatch(host -> host.name().equals(name))
+                ? "a master that answers cannot leave during " + work
+                        + ": keep it among the masters until that is finished. If it has not begun, you can also let the master leave first, in an apply that changes nothing else"
+                : "add all masters to the definition. If this one is to go, apply the definition with it in "
+                        + Remedy.LEAVING.in(fleet) + " first; a dead master can leave in the same apply";
+        return Decision.refused(name, work + " needs all masters, and this master would stay behind", remedy);
     }
 
     private static Optional<Decision> wrongHost(Fleet fleet) {
