@@ -22,7 +22,7 @@ final class HostKeys extends Subcommand {
     @Override
     public Integer call() throws InterruptedException {
         if (simulatedIn.folder(terminal()).isPresent()) {
-            terminal().err().println("The hosts are simulated, and have no keys.");
+            terminal().err().println("The hosts are simulated" + simulatedIn.reminder() + ", and have no keys.");
             return Main.DONE;
         }
         var unknown = login.ssh(terminal().environment()).unknownHostKeys(definition());

@@ -39,8 +39,8 @@ abstract class HostsCommand extends Subcommand {
         terminal()
                 .err()
                 .println(terminal()
-                        .shown("The hosts are simulated, and kept in " + folder.get()
-                                + (simulatedIn.isGiven() ? "" : " (KHA_SIMULATED)") + ". No real host is contacted."));
+                        .shown("The hosts are simulated, and kept in " + folder.get() + simulatedIn.reminder()
+                                + ". No real host is contacted."));
         return simulated.apply(folder.get());
     }
 

@@ -17,6 +17,11 @@ final class SimulatedIn {
         return given != null;
     }
 
+    /** For messages, since the user may have forgotten the variable. */
+    String reminder() {
+        return isGiven() ? "" : " (KHA_SIMULATED)";
+    }
+
     /** Empty for real hosts. */
     Optional<Path> folder(Terminal terminal) {
         return Optional.ofNullable(given)

@@ -96,7 +96,7 @@ class KeptHostsTest {
         kha(0, "reset --cluster --confirm staging");
         kha(0, "adopt 10.0.0.11 -f ./found.yaml", "The hosts are simulated");
         kha(0, "plan -f ./found.yaml", "prod: no changes");
-        kha(0, "host-keys -f ./none.yaml", "simulated");
+        kha(0, "host-keys -f ./none.yaml", "simulated (KHA_SIMULATED)");
         kha(1, "kubeconfig ./found.yaml", "must not replace");
     }
 
