@@ -245,7 +245,7 @@ class HostsOwnFilesTest {
         running(first);
         reachesOneMaster(
                 encrypted(TWO, "one=1", "two=2"),
-                op -> op instanceof Op.Exec exec && exec.argv().contains("set-control-plane-files"),
+                op -> op instanceof Op.Exec exec && exec.argv().contains("set-control-plane"),
                 () -> assertEquals(
                         keys("one=1"), fleet.hosts().get(0).text("/var/lib/kha/settings/files-before" + KEYS)));
         assertEquals(List.of(), copies(fleet.hosts().get(0)));

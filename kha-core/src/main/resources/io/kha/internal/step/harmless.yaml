@@ -85,7 +85,7 @@
   steps: [stage/begun, stage/cluster-ca, stage/front-proxy-ca, stage/etcd-ca, stage/service-accounts, stage/signing, stage/certificates,
     stage/tokens, stage/etcd, stage/control-plane, stage/nodes, stage/objects, stage/done, stage/cleared, stage/over]
   ops: [write /etc/kubernetes/*, remove /etc/kubernetes/pki/*, write /etc/systemd/system/kube*, write */pki/kubelet*,
-    write /var/lib/kubelet/config.yaml, remove /var/lib/kha/rotation*, run rm -rf /var/lib/kha/before-kubeadm, script kubeconfig,
+    write /var/lib/kubelet/config.yaml, remove /var/lib/kha/rotation*, script kubeconfig,
     script rotate-control-plane, script rotate-etcd, script rotate-kubelet, script rotate-tokens, patch */configmaps/cluster-info,
     patch */configmaps/extension-apiserver-authentication]
 - why: a key goes only after each Secret is stored with another, and a restore has the keys of its backup
@@ -199,7 +199,7 @@
     remove /etc/systemd/system/kha-snapshot.*, remove /etc/kha/snapshot-folders, run rm -rf --one-file-system *]
 - why: named
   steps: [host/files, settings/dropped-files, settings/control-plane, binaries/control-plane-set, binaries/node-set]
-  ops: [write *, remove *, run rm -rf /etc/kubernetes/files/*, run rm -rf /var/lib/kha/settings/*, script set-control-plane-files]
+  ops: [write *, remove *, run rm -rf /etc/kubernetes/files/*, run rm -rf /var/lib/kha/settings/*]
 - why: named
   steps: [addons/pod-security, manifests, manifests-objects, chart-objects, network/manifest, cloud/controller, addons/objects-removed, stage/pods]
   ops: [patch *, delete *]

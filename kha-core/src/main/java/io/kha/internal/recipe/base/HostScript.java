@@ -104,10 +104,7 @@ public record HostScript(String name, List<String> arguments, String functions, 
 
     /** One function, so that bash has read all before a program could read the same input. */
     private String text(String words) {
-        var script = ScriptText.of(name);
-        // Not among the common functions: saved plans of all other scripts have their digests.
-        var ownCopy = script.contains("with_own_copy") ? ScriptText.of("own-copy") : "";
-        return ScriptText.of("common") + ownCopy + functions + "main() {\n" + script + "}\nmain " + words
+        return ScriptText.of("common") + functions + "main() {\n" + ScriptText.of(name) + "}\nmain " + words
                 + " </dev/null\n";
     }
 

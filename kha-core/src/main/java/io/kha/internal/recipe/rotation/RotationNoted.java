@@ -1,12 +1,9 @@
 package io.kha.internal.recipe.rotation;
 
 import io.kha.Rotation;
-import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
-import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -14,9 +11,7 @@ import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -37,7 +32,7 @@ record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) imple
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(RotationNote.READ, Read.file(Notes.BEFORE_KUBEADM));
+        return List.of(RotationNote.READ);
     }
 
     @Override
@@ -47,17 +42,6 @@ record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) imple
                 .orElse(stage == Rotation.TRUST_BOTH && !keys.isEmpty());
         List<Op> ops =
                 due ? new RotationNote(note.map(RotationNote::keys).orElse(keys), stage, done).write(seen) : List.of();
-        // The stage's scripts would take files from a copy that other work has left. Read aside, so earlier saved plans
-        // keep their digests.
-        if (!done
-                && !ops.isEmpty()
-                && PlannedFleet.unchanged(fleet)
-                        .seen(seen.host())
-                        .file(Notes.BEFORE_KUBEADM)
-                        .exists()) {
-            var remove = NeededOps.command(List.of("rm", "-rf", Notes.BEFORE_KUBEADM), Duration.ofMinutes(1), Map.of());
-            ops = Lists.concat(List.of(remove), ops);
-        }
         return Decision.of("the note is missing", ops);
     }
 }

@@ -197,11 +197,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
         Predicate<String> running = programs(due).contains(SettingGroup.APISERVER)
                 ? flag -> true
                 : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
-        // Saved plans have the digest of the script without files.
-        var name = FilesInTurn.of(seen.host(), fleet.cluster()).isEmpty()
-                ? "set-control-plane"
-                : "set-control-plane-files";
-        var script = AddonScripts.of(script(name, seen, fleet.cluster(), running));
+        var script = AddonScripts.of(script("set-control-plane", seen, fleet.cluster(), running));
         Function<List<String>, Op.Exec> call = some -> script.with(some)
                 .awaiting(Awaiting.staticPods(some))
                 .detached(Duration.ofMinutes(30), ApiLists.REPLACED);

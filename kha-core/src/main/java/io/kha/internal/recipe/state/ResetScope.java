@@ -13,7 +13,6 @@ import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,16 +32,12 @@ public record ResetScope(Host host, List<String> lines) {
     private static final String SURVEY = "set -euo pipefail; export LC_ALL=C\n" + FUNCTIONS + "survey \"$1\"";
 
     public static Read.Command read(Cluster cluster) {
-        return Read.command("bash", "-c", SURVEY, "reset-scope", cluster.etcd().dataDir());
+        var argv = List.of("bash", "-c", SURVEY, "reset-scope", cluster.etcd().dataDir());
+        return new Read.Command(argv, Duration.ofMinutes(3)); // its work grows with the mounts
     }
 
     public static ResetScope of(Seen seen, Cluster cluster) {
-        var read = read(cluster);
-        // Its work grows with the mounts. The first limit stays, because saved plans have the digest of that read.
-        if (seen.get(read).exit() == CommandAnswer.NO_TIME) {
-            read = new Read.Command(read.argv(), Duration.ofMinutes(3));
-        }
-        return new ResetScope(seen.host(), CommandOutput.of(seen, read).lines().toList());
+        return new ResetScope(seen.host(), CommandOutput.of(seen, read(cluster)).lines().toList());
     }
 
     /** The paths of one kind; empty if there are none. */

@@ -42,8 +42,8 @@ public record KubeadmFiles(SimulatedHost host) {
                 });
     }
 
-    /** The scripts' {@code guarded}. Unlike {@code with_own_copy}, it keeps a copy that other work has left. */
-    void guarded(Runnable kubeadm) {
+    /** The scripts' {@code guarded}, except that it takes any copy that it finds for its own. */
+    public void guarded(Runnable kubeadm) {
         if (!host.file(COPY).exists()) {
             all().filter(path -> path.matches(KUBEADMS) && !path.matches(".*[/-](ca|sa)\\.\\w+"))
                     .toList()

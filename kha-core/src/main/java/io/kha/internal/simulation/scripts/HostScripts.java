@@ -101,8 +101,7 @@ final class HostScripts implements Program {
             case "restore-write" -> RestoreScripts.write(host);
             case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet
             case "restart-master" -> HostParts.of(host).units.restart("kubelet.service", false);
-            case "set-control-plane", "set-control-plane-files" ->
-                new ChangeScripts(host).setControlPlane(input, arguments);
+            case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input, arguments);
             case "restore-addons" -> new ChangeScripts(host).restoreAddons();
             case "set-dns" -> new KubeadmAddons(host).setImage("coredns");
             case "set-kubelet" -> new ChangeScripts(host).setKubelet(input, arguments);
@@ -110,7 +109,7 @@ final class HostScripts implements Program {
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
             case "rotate-control-plane" ->
-                new ChangeScripts(host).rotateControlPlane(!arguments.get(0).isEmpty(), input);
+                new KubeadmFiles(host).guarded(() -> new ChangeScripts(host).rotateControlPlane(!arguments.get(0).isEmpty(), input));
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
             case "pull-images",

@@ -68,15 +68,26 @@ end() {
 }
 
 # guarded COMMAND..: runs kubeadm with a copy of its files aside. A power cut leaves them empty or missing; the next run puts those back.
+# Only a copy from a recent attempt at the same work has the state to roll back to. Any other just fills empty files, and is replaced.
 guarded() {
-  local copy=/var/lib/kha/before-kubeadm file each
-  [ ! -d $copy ] || find $copy -type f -printf '/%P\n' | while read -r file; do
-    [ ! -s "$file" ] || continue
-    for each in "$copy${file%.*}".*; do cp -p "$each" "${each#"$copy"}"; done # a certificate together with its key
-  done
+  local copy=/var/lib/kha/before-kubeadm made_for recent file each
+  local kubeadms='/pki/|^/var/|/(admin|kubelet|controller-manager|scheduler)\.conf$|/(etcd|kube-(apiserver|controller-manager|scheduler))\.yaml$'
+  made_for='for-settings' # all changes of settings are the same work: the copy of one that was cut off has the last settings that worked
+  [ "$1" = rolling_back ] || made_for=for-$({ declare -f && echo "$*"; } | sha256sum | cut -c -16)
+  if [ -d $copy ]; then
+    recent=$(find $copy -path "$copy/$made_for" -mtime -1)
+    find $copy -type f -printf '/%P\n' | while read -r file; do
+      [[ $file =~ $kubeadms && (-n $recent || -e $file) ]] || rm "$copy$file" # what was removed since stays away
+    done
+    find $copy -type f -printf '/%P\n' | while read -r file; do
+      [ ! -s "$file" ] || continue
+      for each in "$copy${file%.*}".*; do cp -p "$each" "${each#"$copy"}"; done # a certificate together with its key
+    done
+    [ -n "$recent" ] || drop_copy
+  fi
   if [ ! -d $copy ]; then
     rm -rf $copy.new
-    mkdir -m 700 $copy.new
+    mkdir -m 700 $copy.new "$copy.new/$made_for"
     for file in /etc/kubernetes/{*.conf,manifests/kube-*.yaml,pki/{apiserver,apiserver-kubelet-client,front-proxy-client}.*} \
       /etc/kubernetes/{manifests/etcd.yaml,pki/{apiserver-etcd-client,etcd/{server,peer,healthcheck-client}}.*} \
       /var/lib/kubelet/{*config.yaml,kubeadm-flags.env}; do
@@ -87,6 +98,10 @@ guarded() {
     sync -f $copy
   fi
   "$@"
+  drop_copy
+}
+drop_copy() {
   sync -f /etc/kubernetes /var/lib/kubelet
-  rm -rf $copy
+  rm -rf /var/lib/kha/before-kubeadm
+  sync -f /var/lib/kha # or a power cut could bring the copy back
 }

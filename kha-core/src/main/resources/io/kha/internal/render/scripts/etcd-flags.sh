@@ -1,4 +1,4 @@
 # plan: restart kubeadm's etcd with the definition's flags
 # effect: restart etcd
 # The apiserver beside it keeps running: one that starts needs writes, which a full etcd refuses.
-with_own_copy or_back replace_pod etcd
+or_back replace_pod etcd

@@ -1,3 +1,3 @@
 # plan: restart kubeadm's etcd with the definition's patches and flags
 # effect: restart etcd
-with_own_copy or_back replace_pod etcd phase etcd local
+or_back replace_pod etcd phase etcd local

@@ -28,4 +28,4 @@ change() {
   rewrite $manifest wanted
   within 240 "etcd does not work as the user $user" works
 }
-with_own_copy or_back change
+or_back change

@@ -2,7 +2,7 @@
 # effect: restart kube-apiserver kube-controller-manager kube-scheduler
 how=$1 names=$2
 shift 2
-with_own_copy guarded renew_each "$names" "$@"
+guarded renew_each "$names" "$@"
 
 # A stacked etcd reads its certificates for each connection, and needs no restart.
 programs=(kube-apiserver kube-controller-manager kube-scheduler)

@@ -86,9 +86,10 @@ restart_kubelet() {
 }
 
 # or_back COMMAND..: runs a change of kubeadm's files. After a failure the host has its earlier files again.
-or_back() {
+or_back() { guarded rolling_back "$@"; }
+rolling_back() {
   trap back EXIT
-  guarded "$@"
+  "$@"
   trap - EXIT
 }
 back() {
@@ -96,6 +97,6 @@ back() {
   find $copy -type f -printf '/%P\n' | while read -r file; do cmp -s "$copy$file" "$file" || cp -p "$copy$file" "$file"; done
   sync -f /etc/kubernetes /var/lib/kubelet
   systemctl restart kubelet
-  rm -rf $copy
+  drop_copy
   echo 'The host has its earlier settings again.' >&2
 }

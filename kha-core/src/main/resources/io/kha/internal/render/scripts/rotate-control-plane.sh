@@ -2,6 +2,9 @@
 # effect: restart $3..
 names=$1 kubeconfigs=$2
 shift 2
-[ -z "$names" ] || guarded renew_each "$names" renew
-for name in $kubeconfigs; do edit "/etc/kubernetes/$name" "$(trusting)"; done # after kubeadm, which writes one authority only
+change() {
+  renew_each "$names" renew
+  for name in $kubeconfigs; do edit "/etc/kubernetes/$name" "$(trusting)"; done # after kubeadm, which writes one CA only
+}
+guarded change
 for program; do replace_pod "$program"; done

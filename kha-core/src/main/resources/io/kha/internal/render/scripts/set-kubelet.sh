@@ -27,4 +27,4 @@ change() {
 was=KubeletReady # after a change that was cut off, the node's state may be that change's fault
 # The change goes on without an answer, because it may be what brings the API back.
 [ -d /var/lib/kha/before-kubeadm ] || was=$(within 30 'the API does not answer the node' reason && grep KubeletReady <<<"$said") || was=''
-with_own_copy or_back change "$@"
+or_back change "$@"

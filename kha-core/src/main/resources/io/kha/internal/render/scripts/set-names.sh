@@ -3,4 +3,4 @@ issue() {
   rm -f /etc/kubernetes/pki/apiserver.{crt,key} # kubeadm keeps a certificate that exists
   phase certs apiserver
 }
-with_own_copy or_back issue
+or_back issue

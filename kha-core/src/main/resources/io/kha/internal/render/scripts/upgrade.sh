@@ -35,6 +35,6 @@ advice() {
 }
 # kubeadm copies the data of a stacked etcd, and never removes a copy. It has the Secrets as they were stored then.
 ! declare -F etcd_size >/dev/null || { size=$(etcd_size) && room "${size%%[!0-9]*}" /etc/kubernetes; } || exit
-with_own_copy guarded upgrade "$@"
+guarded upgrade "$@"
 rm -rf --one-file-system /etc/kubernetes/tmp/kubeadm-backup-etcd-*
 rm -f /etc/kubernetes/super-admin.conf

@@ -26,8 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * {@code addons/fields-noted}: the cluster has the {@link FieldMarks} of each object before it is applied. Those of the version that is
- * still there stay, under its digest. They are not on the objects, whose requests saved plans hold, and they are in a Secret, because they
- * tell of the keys of Secrets.
+ * still there stay, under its digest. They are in a Secret and not on the objects, because they tell of the keys of Secrets.
  */
 final class FieldsNoted extends ApiStep implements MaintenanceStep {
     private static final String NAME = "kha-fields";

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * The protocol of a port that names none is TCP. Before Kubernetes 1.20, server-side apply refuses such a port. Later releases get the
- * protocol too, because saved plans and running clusters have digests of objects with it.
+ * protocol too, because running clusters have digests of objects with it.
  */
 final class PortProtocols {
     private PortProtocols() {}

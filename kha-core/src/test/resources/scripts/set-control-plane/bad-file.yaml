@@ -1,5 +1,5 @@
 # The file is taken back with the manifest.
-use: ordinary
+use: with-files
 helpers: |
   pod_works() { [[ $1 != kube-apiserver || $(<"$2") != *--v=4* ]]; }
 calls: [..., kubeadm init phase control-plane apiserver *, ..., systemctl restart kubelet]
