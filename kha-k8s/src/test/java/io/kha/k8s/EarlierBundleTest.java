@@ -7,18 +7,20 @@ import io.kha.Kha;
 import io.kha.Secret;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A bundle and its definition that 6edc1b59 has written from the servers of its {@code BundleTest}, which are gone. Only the bundle's path was
+ * A bundle and its definition that each release has written from the servers of its {@code BundleTest}, which are gone. Only the bundle's path was
  * made relative. They are never written again.
  */
 class EarlierBundleTest {
-    @Test
-    void aClusterIsBuiltFromItsProgramsImagesChartAndManifest(@TempDir Path cache) {
+    @ParameterizedTest
+    @ValueSource(strings = {"6edc1b59", "80b5873d"})
+    void aClusterIsBuiltFromItsProgramsImagesChartAndManifest(String release, @TempDir Path cache) {
         var cluster = Definition.read(
-                Path.of("src/test/resources/released/6edc1b59/bundled.yaml"), name -> Secret.of("swordfish"));
+                Path.of("src/test/resources/released", release, "bundled.yaml"), name -> Secret.of("swordfish"));
         var fleet = SimulatedFleet.of(cluster);
         fleet.realDownloads();
         fleet.registry(image -> false);

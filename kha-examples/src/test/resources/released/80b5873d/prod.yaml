@@ -1,0 +1,21 @@
+name: prod
+kubernetes: 1.35.6
+masters:
+  - {address: 10.0.0.1, name: m1}
+workers:
+  - {address: 10.0.0.11, name: w1}
+etcd:
+  stacked: true
+endpoint: nodeProxy
+network:
+  flannel: 10.244.0.0/16
+downloads: {}
+system:
+  modules:
+    - dm_crypt
+  sysctl: {vm.max_map_count: '262144'}
+maintenance:
+  afterReturn:
+    - {pause: 1s}
+ssh:
+  user: ops
