@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.PlanDocument;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.document.StepsText;
 import io.kha.step.Fleet;
@@ -31,11 +32,12 @@ public final class Plan {
     private final int executions;
     private final Set<String> absent;
     private final boolean saved;
-    private final int format;
-    private final String identity;
-    private final int revision;
-    private final boolean updatesHistory;
+    private final Basis basis;
+    private final PlanOrigin origin;
     private final List<Highlight> highlights;
+
+    /** The cluster and the revision that the plan is for, as far as its format tells. */
+    private record Basis(int format, String identity, int revision, boolean updatesHistory) {}
 
     private Plan(
             Cluster cluster,
@@ -44,22 +46,32 @@ public final class Plan {
             int executions,
             Collection<String> absent,
             boolean saved,
-            int format,
-            String identity,
-            int revision,
-            boolean updatesHistory,
+            Basis basis,
+            PlanOrigin origin,
             List<Highlight> highlights) {
-        this.highlights = List.copyOf(highlights);
-        this.revision = revision;
-        this.updatesHistory = updatesHistory;
         this.cluster = cluster;
         this.steps = List.copyOf(steps);
         this.problems = List.copyOf(problems);
         this.executions = executions;
         this.absent = Collections.unmodifiableSet(new TreeSet<>(absent));
         this.saved = saved;
-        this.format = format;
-        this.identity = identity;
+        this.basis = basis;
+        this.origin = origin;
+        this.highlights = List.copyOf(highlights);
+    }
+
+    private Plan copy(Basis basis, PlanOrigin origin, List<Highlight> highlights) {
+        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights);
+    }
+
+    /** For {@link PlanOrigin#of}. */
+    PlanOrigin origin() {
+        return origin;
+    }
+
+    /** For {@link PlanOrigin#on}. */
+    Plan withOrigin(PlanOrigin origin) {
+        return copy(basis, origin, highlights);
     }
 
     /**
@@ -78,16 +90,16 @@ public final class Plan {
             int executions,
             Collection<String> absent) {
         var resolved = Resolution.recorded(cluster, Map.of());
-        return new Plan(
-                resolved, steps, problems, executions, absent, false, PlanDocument.FORMAT, "", 0, false, List.of());
+        var basis = new Basis(PlanDocument.FORMAT, "", 0, false);
+        return new Plan(resolved, steps, problems, executions, absent, false, basis, PlanOrigin.UNKNOWN, List.of());
     }
 
     /**
      * Reads a saved plan. Applying it first plans again, and does at most what the saved plan shows. The apply fails without changing
-     * anything if more is needed now, if the state that a decision was based on has changed, or if another apply has ended since. After an apply that failed or was
+     * anything if the plan was made for another definition, if more is needed now, if the state that a decision was based on has changed, or if another apply has ended since. After an apply that failed or was
      * cancelled, apply the same document again, or the saved remaining plan, to do the rest.
      *
-     * @param cluster the cluster as it was planned; the document does not contain it, but has the addresses that its DNS names had
+     * @param cluster the cluster as it was planned; the document has only its digest, and the addresses that its DNS names had
      * @param json the result of {@link #toJson()}
      * @throws KhaException if the text is not a plan, is damaged or of another version, or belongs to a cluster of another name
      */
@@ -104,11 +116,9 @@ public final class Plan {
                 document.executions(),
                 document.absent(),
                 true,
-                document.format(),
-                document.identity(),
-                document.revision(),
-                document.updatesHistory(),
-                document.highlights().stream().map(PlanDocument.Said::read).toList());
+                new Basis(document.format(), document.identity(), document.revision(), document.updatesHistory()),
+document.origin(),
+document.highlights().stream().map(PlanDocument.Said::read).toList());
     }
 
     /**
@@ -128,12 +138,8 @@ public final class Plan {
      */
     public String toJson() {
         return new PlanDocument(
-                        format,
-                        cluster.name(),
-                        identity,
-                        revision,
-                        updatesHistory,
-                        highlights.stream().map(PlanDocument.Said::of).toList(),
+format(), cluster.name(), origin.saved(cluster), basis.identity, revision(), updatesHistory(),
+highlights.stream().map(PlanDocument.Said::of).toList(),
                         Resolution.addresses(cluster),
                         PlanDocument.destroys(steps),
                         executions,
@@ -149,7 +155,7 @@ public final class Plan {
                 .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
                 .toList();
         return new Plan(
-                cluster, steps, problems, executions, absent, false, format, identity, revision, updatesHistory, kept);
+                cluster, steps, problems, executions, absent, false, basis, origin, kept);
     }
 
     /**
@@ -159,34 +165,12 @@ public final class Plan {
      */
     public Plan withIdentity(String identity) {
         Objects.requireNonNull(identity, "identity");
-        return new Plan(
-                cluster,
-                steps,
-                problems,
-                executions,
-                absent,
-                saved,
-                PlanDocument.FORMAT,
-                identity,
-                revision,
-                updatesHistory,
-                highlights);
+        return copy(new Basis(PlanDocument.FORMAT, identity, revision(), updatesHistory()), origin, highlights);
     }
 
     /** Returns this plan with other {@link #highlights()}. */
     public Plan withHighlights(List<Highlight> highlights) {
-        return new Plan(
-                cluster,
-                steps,
-                problems,
-                executions,
-                absent,
-                saved,
-                format,
-                identity,
-                revision,
-                updatesHistory,
-                highlights);
+        return copy(basis, origin, highlights);
     }
 
     /**
@@ -199,18 +183,7 @@ public final class Plan {
 
     /** Returns this plan with another {@link #revision()} and {@link #updatesHistory()}. */
     public Plan withRevision(int revision, boolean updatesHistory) {
-        return new Plan(
-                cluster,
-                steps,
-                problems,
-                executions,
-                absent,
-                saved,
-                format,
-                identity,
-                revision,
-                updatesHistory,
-                highlights);
+        return copy(new Basis(format(), basis.identity, revision, updatesHistory), origin, highlights);
     }
 
     /**
@@ -218,7 +191,7 @@ public final class Plan {
      * revision that has not ended does not count, since it may still end. 0 if there is none, and before {@linkplain #format() format} 3.
      */
     public int revision() {
-        return revision;
+        return basis.revision;
     }
 
     /**
@@ -226,7 +199,7 @@ public final class Plan {
      * cluster of an earlier version of kha.
      */
     public boolean updatesHistory() {
-        return updatesHistory;
+        return basis.updatesHistory;
     }
 
     /**
@@ -234,12 +207,12 @@ public final class Plan {
      * hosts belonged to no cluster, and in a plan of {@linkplain #format() format} 1, which does not record it.
      */
     public Optional<String> identity() {
-        return identity.isEmpty() ? Optional.empty() : Optional.of(identity);
+        return Optional.of(basis.identity).filter(it -> !it.isEmpty());
     }
 
-    /** The format that {@link #toJson()} writes: 3, or 1 or 2 if an earlier version of kha saved this plan. */
+    /** The format that {@link #toJson()} writes: 4, or less if an earlier version of kha saved this plan. */
     public int format() {
-        return format;
+        return basis.format;
     }
 
     /** Returns whether this plan was read from a document. */

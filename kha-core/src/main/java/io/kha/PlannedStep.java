@@ -15,9 +15,8 @@ import java.util.List;
  * @param ops the operations, in order
  * @param open whether the step may turn out to need less: part of it is known only after earlier steps have been applied
  * @param diff the changes as lines for a person
- * @param seen a digest of everything that was read for the decision, except what the operations change. A different digest means that a
- *     host has changed since. The digest ignores the status and resourceVersion of Kubernetes objects, and times and health in the output
- *     of commands
+ * @param seen which reads bind the step, with a digest of each host's answers; an opaque text. A saved plan is refused if these answers
+ *     change. They do not include what the operations change, the status and resourceVersion of Kubernetes objects, or times and health
  */
 public record PlannedStep(
         String id,

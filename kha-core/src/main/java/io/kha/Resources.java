@@ -17,7 +17,6 @@ import io.kha.internal.operations.KeptSnapshots;
 import io.kha.internal.operations.RehearsalRun;
 import io.kha.internal.operations.Restores;
 import io.kha.internal.progress.Screen;
-import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -129,7 +128,7 @@ final class Resources implements AutoCloseable {
 
     Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) throws InterruptedException {
         var resolved = resolved(cluster);
-        return engine.plan(resolved, ClusterJob.rotate(RotationRecipe.of(stage, keys), inventories.fetched(resolved)));
+        return engine.plan(resolved, ClusterJob.rotate(inventories.fetched(resolved), stage, keys));
     }
 
     List<Cluster> stages(Cluster cluster) throws InterruptedException {

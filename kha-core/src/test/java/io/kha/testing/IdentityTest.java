@@ -293,7 +293,7 @@ class IdentityTest {
     }
 
     @Test
-    void aPlanOfFormat1IsAppliedAsItWasApproved() {
+    void aPlanOfFormat1IsRefusedWhereTheIdentityIsStillToBeWritten() {
         site.apply(first);
         site.asReleased();
         site.fleet.host("h2").delete("/etc/sysctl.d/90-kha.conf");
@@ -305,12 +305,11 @@ class IdentityTest {
                         List.of(),
                         1)
                 .toJson());
-        old.put("format", 1).remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights"));
-        assertEquals(
-                1,
-                site.with(kha -> kha.apply(Plan.read(first, old.toString())))
-                        .orThrow()
-                        .changes());
+        old.put("format", 1).remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights", "origin"));
+        site.fleet.forget();
+        var outcome = site.with(kha -> kha.apply(Plan.read(first, old.toString())));
+        assertTrue(outcome.toString().contains("does not show this step"), outcome::toString);
+        assertEquals(List.of(), site.fleet.log());
         assertFalse(site.fleet.host("h1").file("/var/lib/kha/identity").exists());
     }
 

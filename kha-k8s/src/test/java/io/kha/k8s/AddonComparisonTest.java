@@ -121,17 +121,19 @@ class AddonComparisonTest extends WithSnapshots {
     }
 
     @Test
-    void aPlanOfFormat2GoesOnWithoutTheMarks() throws IOException {
+    void aPlanOfFormat2WithoutTheMarksIsRefused() throws IOException {
         build("units");
         var wanted = with(Manifests.of("map", MAP.formatted("map", "x")));
         var tree = (ObjectNode) new ObjectMapper().readTree(kha.plan(wanted).toJson());
-        tree.put("format", 2).remove(List.of("revision", "updatesHistory", "highlights"));
+        tree.put("format", 2).remove(List.of("revision", "updatesHistory", "highlights", "origin"));
         assertEquals(
                 "addons/fields-noted",
                 tree.withArray("steps").remove(1).path("id").asText());
 
-        apply(Plan.read(wanted, tree.toString()));
-        assertTrue(kha.plan(wanted).isUpToDate());
+        fleet.forget();
+        var outcome = kha.apply(Plan.read(wanted, tree.toString()));
+        assertTrue(outcome.toString().contains("does not show this step"), outcome::toString);
+        assertEquals(List.of(), fleet.log());
     }
 
     @Test

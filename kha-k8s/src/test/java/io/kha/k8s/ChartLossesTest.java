@@ -317,7 +317,7 @@ class ChartLossesTest extends WithSnapshots {
     }
 
     @Test
-    void aSavedPlanOfFormat2NeedNotNameTheObjectsOfADroppedChart() throws IOException {
+    void aSavedPlanOfAnyFormatHasToNameTheObjectsOfADroppedChart() throws IOException {
         apply(kha.plan(with(chart("1.0.0", SECRET))));
         var tree = (ObjectNode) new ObjectMapper().readTree(kha.plan(with()).toJson());
         tree.withArray("destroys").removeIf(loss -> loss.path("kind").asText().equals(Loss.OBJECT));
@@ -325,10 +325,10 @@ class ChartLossesTest extends WithSnapshots {
                 .removeIf(op -> op.at("/with/kind").asText().equals(Loss.OBJECT)));
         says("does not name: shop/Secret/key", kha.apply(Plan.read(with(), tree.toString())));
 
-        tree.put("format", 2).remove(List.of("revision", "updatesHistory", "highlights"));
+        tree.put("format", 2).remove(List.of("revision", "updatesHistory", "highlights", "origin"));
         Built.withoutHistory(fleet);
-        apply(Plan.read(with(), tree.toString()));
-        assertEquals(List.of(), uids(KEY));
+        says("does not name: shop/Secret/key", kha.apply(Plan.read(with(), tree.toString())));
+        assertEquals(1, uids(KEY).size());
     }
 
     @Test

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A plan holds the digests of its requests, so what kha adds to a manifest's objects must stay as it is. */
+/** Running clusters have the digests of their objects, so what kha adds to a manifest's objects must stay as it is. */
 class EarlierPlanTest {
     private static final Cluster WEB = DnsTest.at("1.34.3").with(c -> c.addons(Addons.of(Manifests.of("web", """
             apiVersion: apps/v1

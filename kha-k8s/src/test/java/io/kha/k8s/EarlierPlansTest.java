@@ -3,15 +3,15 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.Cluster;
+import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
-import java.io.IOException;
+import io.kha.Rotation;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,28 +20,33 @@ import org.junit.jupiter.api.Test;
  */
 class EarlierPlansTest extends WithSeededHosts {
     private static final Path SAVED = Path.of("src/test/resources/released/6edc1b59");
-    private static final String STALE = "since the plan was saved";
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
-    private void applies(String name, Cluster of) throws IOException {
-        var saved = Plan.read(of, SAVED.resolve(name + ".json"));
+    /** The scripts of each have changed since. A new plan of the same job is applied in its place. */
+    private void isReplaced(String name, Plan fresh) {
+        isReplaced(name, "from an earlier version of kha", fresh);
+    }
+
+    private void isReplaced(String name, String why, Plan fresh) {
+        var saved = Plan.read(fresh.cluster(), SAVED.resolve(name + ".json"));
         assertEquals(2, saved.format());
-        assertTrue(kha.apply(saved).orThrow().changes() > 0);
-    }
-
-    /** A reset's plan knows containerd's configuration, so the nodes get the one that 6edc1b59 wrote. */
-    private void withTheEarlierContainerd() {
-        var path = "/etc/containerd/config.toml";
-        for (var host : List.of(fleet.host("m1"), fleet.host("w1"))) {
-            host.write(path, host.text(path).replaceFirst("(?s)imports = .*?sandbox_image[^\n]*\n", ""));
-        }
-    }
-
-    private void isRefused(String name, Cluster of, String why) throws IOException {
+        assertTrue(saved.diff().contains(saved.steps().get(0).id()), saved::diff);
         fleet.forget();
-        var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(Plan.read(of, SAVED.resolve(name + ".json"))));
+        var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(saved));
         assertTrue(failed.failure().said().contains(why), failed::toString);
         assertEquals(List.of(), fleet.log(), "nothing was done");
+        assertTrue(kha.apply(Plan.read(fresh.cluster(), fresh.toJson())).orThrow().changes() > 0);
+    }
+
+    /** Its id has the digest of its snapshot, which only the simulation of that release gave. */
+    private void needsItsOwnBackup(String name, Plan fresh) {
+        var saved = Plan.read(cluster, SAVED.resolve(name + ".json"));
+        assertTrue(saved.isDestructive(), saved::diff);
+        fleet.forget();
+        var refused = assertThrows(KhaException.class, () -> kha.apply(saved));
+        assertTrue(refused.getMessage().contains("the plan restores a backup that"), refused::getMessage);
+        assertEquals(List.of(), fleet.log(), "nothing was done");
+        kha.apply(Plan.read(cluster, fresh.toJson())).orThrow();
     }
 
     private boolean isNode(String host) {
@@ -52,13 +57,6 @@ class EarlierPlansTest extends WithSeededHosts {
         return fleet.ask("GET", MAPS + "/later", "", "").found();
     }
 
-    /** A restore's plan has the digest of its snapshot, and the simulated objects of 6edc1b59 had no managed fields. */
-    @Override
-    void running(Consumer<Cluster.Builder> change) {
-        super.running(change);
-        Internals.withoutManagedFields(fleet);
-    }
-
     private void createLaterObject() {
         assertEquals(
                 201,
@@ -66,87 +64,77 @@ class EarlierPlansTest extends WithSeededHosts {
                         .status());
     }
 
-    /** This kha writes more into containerd's configuration of the new host. */
     @Test
-    void anApply() throws IOException {
+    void anApply() {
         running(c -> {});
-        isRefused("apply", cluster.with(c -> c.workers(w1, m2)), STALE);
+        isReplaced("apply", planWith(c -> c.workers(w1, m2)));
     }
 
-    /** This kha removes more of a network. */
     @Test
-    void aResetOfHosts() throws IOException {
+    void aResetOfHosts() {
         running(c -> {});
-        withTheEarlierContainerd();
-        isRefused("reset-hosts", cluster, STALE);
-        kha.apply(kha.resetHosts(cluster, "w1")).orThrow();
+        isReplaced("reset-hosts", kha.resetHosts(cluster, "w1"));
         assertEquals(List.of(true, false), List.of(isNode("m1"), isNode("w1")));
     }
 
     @Test
-    void aResetOfTheCluster() throws IOException {
+    void aResetOfTheCluster() {
         running(c -> {});
-        withTheEarlierContainerd();
-        isRefused("reset-cluster", cluster, STALE);
-        kha.apply(kha.resetCluster(cluster)).orThrow();
+        isReplaced("reset-cluster", kha.resetCluster(cluster));
         assertEquals(List.of(false, false), List.of(isNode("m1"), isNode("w1")));
     }
 
     @Test
-    void theStagesOfARotation() throws IOException {
+    void theStagesOfARotation() {
         running(c -> {});
         var authority = "/etc/kubernetes/pki/ca.crt";
         var before = fleet.host("w1").text(authority);
-        applies("trust-both", cluster);
-        applies("issue-new", cluster);
-        applies("distrust-old", cluster);
+        isReplaced("trust-both", kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA));
+        isReplaced("issue-new", kha.rotate(cluster, Rotation.ISSUE_NEW));
+        isReplaced("distrust-old", kha.rotate(cluster, Rotation.DISTRUST_OLD));
         assertFalse(fleet.host("w1").text(authority).contains(before));
     }
 
     @Test
-    void aRestoreFromAFile_andItsUndoing() throws IOException {
+    void aRestoreFromAFile_andItsUndoing() {
         running(c -> {});
         var backup = backup();
         createLaterObject();
-        kha.restore(cluster, backup); // a saved restore needs a Kha that has read its backup
-        applies("restore", cluster);
+        needsItsOwnBackup("restore", kha.restore(cluster, backup));
         assertFalse(hasLaterObject());
         use(fleet);
-        isRefused("undo", cluster, "script restore-watchers"); // which now knows more networks
-        kha.apply(kha.undoRestore(cluster)).orThrow();
+        isReplaced("undo", kha.undoRestore(cluster));
         assertTrue(hasLaterObject());
     }
 
     @Test
-    void aRestoreFromAKeptSnapshot() throws IOException {
+    void aRestoreFromAKeptSnapshot() {
         running(c -> {});
-        Internals.lastVersion(fleet, 1088); // as the bring-up of 6edc1b59 left it, with one request less at its end
         kha.apply(restore()).orThrow(); // which keeps a snapshot first
         createLaterObject();
-        kha.restore(cluster, kha.snapshots(cluster).get(0));
-        applies("restore-kept", cluster);
+        needsItsOwnBackup("restore-kept", kha.restore(cluster, kha.snapshots(cluster).get(0)));
         assertFalse(hasLaterObject());
     }
 
     @Test
-    void aRestoreThatIsGivenUp() throws IOException {
+    void aRestoreThatIsGivenUp() {
         running(c -> {});
         var restore = restore();
         createLaterObject();
         interrupt(restore, "script restore-swap");
         use(fleet);
-        applies("restore-given-up", cluster);
+        isReplaced("restore-given-up", kha.undoRestore(cluster));
         assertTrue(hasLaterObject());
     }
 
     @Test
-    void anOrdinaryPlanThatFinishesARestore() throws IOException {
+    void anOrdinaryPlanThatFinishesARestore() {
         running(c -> {});
         var restore = restore();
         createLaterObject();
         interrupt(restore, "restart-no-wait kha-etcd.service");
         use(fleet);
-        applies("restore-finished", cluster);
+        isReplaced("restore-finished", "the plan is out of date", kha.plan(cluster)); // it is for another snapshot
         assertFalse(hasLaterObject());
     }
 }

@@ -48,7 +48,7 @@ final class Internals {
     static List<Wait> waits(Plan plan, Job job, Kha kha) {
         var engine = field(kha, "engine");
         var cluster = plan.cluster();
-        var planner = call(engine, "planner", cluster, job, job.recipe(), call(engine, "facts", cluster));
+        var planner = call(engine, "planner", cluster, job, call(engine, "facts", cluster));
         var waits = new ArrayList<Wait>();
         for (var step : plan.steps()) {
             var ops = (List<?>) ((Optional<?>) call(planner, "ops", step)).orElseThrow();
@@ -85,25 +85,6 @@ final class Internals {
             if (alarm) {
                 running.cluster().alarms.put(running.member().id, "NOSPACE");
             }
-        }
-    }
-
-    /** Changes the stored objects in place, so that none gets a new version. */
-    static void withoutManagedFields(SimulatedFleet fleet) {
-        for (var running : EtcdClusters.in(fleet).running()) {
-            running.cluster().objects.all().values().forEach(it -> it.withObject("/metadata")
-                    .remove("managedFields"));
-        }
-    }
-
-    /** Sets the counter of the objects' versions, which each request moves on. */
-    static void lastVersion(SimulatedFleet fleet, long version) {
-        try {
-            for (var running : EtcdClusters.in(fleet).running()) {
-                accessible(running.cluster().objects, "version").set(running.cluster().objects, version);
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("the simulation counts versions elsewhere now", e);
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class OrderText {
     private static final int WIDTH = 150;
     private static final List<String> KINDS = List.of(
-            "MaintenanceStep", "Safeguard", "BatchedStep", "DrainingStep", "StepSeries", "Destructive", "Disruptive");
+            "MaintenanceStep", "BatchedStep", "DrainingStep", "StepSeries", "Destructive", "Disruptive");
 
     private final Map<String, Cluster> layouts;
 

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -36,24 +37,38 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     /** No definition with this text can be read, so it never becomes a password. */
     public static final String WITHHELD = "<not-recorded>";
 
+    private static final String JOB = "maintenance.job.";
     private static final VarHandle SOURCES = Draft.field("sources", Sources.class);
 
     /** The form of a cluster whose charts are in this inventory. */
     public static NormalForm of(Cluster cluster, Inventory inventory) {
-        var draft = Draft.of(cluster).withoutLogins();
-        var named = draft.withHosts(host -> cluster.dnsName(host)
+        var sources = (Sources) SOURCES.get(cluster);
+        var writer = new Writer(sources, contents(cluster, inventory, sources), new TreeMap<>(), true);
+        return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs);
+    }
+
+    /**
+     * A digest of the settings, with the texts of manifests, values and files. It is the same for a program's cluster and a document's, in
+     * any folder. It leaves out logins, secrets, and what only a plan reads: local charts, programs and images.
+     */
+    public static String digest(Cluster cluster) {
+        var writer = new Writer(Sources.NONE, new TreeMap<>(), new TreeMap<>(), false);
+        var contents = new ArrayList<String>();
+        contents(cluster, Inventory.EMPTY, Sources.NONE)
+                .forEach((key, digest) -> contents.add(key.startsWith(JOB) ? digest : key + digest));
+        return Content.of(writer.yaml(named(cluster)) + new TreeSet<>(contents)).sha256();
+    }
+
+    /** Without logins, and with the DNS names that the addresses came from. */
+    private static Draft named(Cluster cluster) {
+        return Draft.of(cluster).withoutLogins().withHosts(host -> cluster.dnsName(host)
                 .map(name -> new Host(host.name(), name, host.port()))
                 .orElse(host));
-        var sources = (Sources) SOURCES.get(cluster);
-        var writer = new Writer(sources, contents(cluster, inventory, sources), new TreeMap<>());
-        var yaml = DocumentWriter.yaml(writer.mapping(DefinitionText.document(named, writer), ""));
-        return new NormalForm(yaml, writer.contents, writer.needs);
     }
 
     /** Only the text, of a definition as it was read. */
     public static String yaml(Draft draft, Sources sources) {
-        var writer = new Writer(sources, new TreeMap<>(), new TreeMap<>());
-        return DocumentWriter.yaml(writer.mapping(DefinitionText.document(draft, writer), ""));
+        return new Writer(sources, new TreeMap<>(), new TreeMap<>(), true).yaml(draft);
     }
 
     private static Map<String, String> contents(Cluster cluster, Inventory inventory, Sources sources) {
@@ -77,7 +92,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
                 cluster.maintenance().beforeDrain(), cluster.maintenance().afterReturn())) {
             if (!gate.source().isEmpty()) {
                 var path = sources.paths().getOrDefault(gate.source(), gate.source());
-                all.put("maintenance.job." + path, digest(Content.of(gate.text())));
+                all.put(JOB + path, digest(Content.of(gate.text())));
             }
         }
         addFiles("system.files.", cluster.system().files(), all);
@@ -103,8 +118,12 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     }
 
     /** Takes out of a written document what came from elsewhere, and what looks secret. */
-    private record Writer(Sources sources, Map<String, String> contents, Map<String, String> needs)
+    private record Writer(Sources sources, Map<String, String> contents, Map<String, String> needs, boolean withPaths)
             implements SecretReferences {
+        String yaml(Draft draft) {
+            return DocumentWriter.yaml(mapping(DefinitionText.document(draft, this), ""));
+        }
+
         @Override
         public Map<String, String> of(String where) {
             return reference(where).orElseGet(() -> {
@@ -118,7 +137,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         public String path(String where, String absolute) {
             var path = sources.paths().getOrDefault(absolute, absolute);
             needs.put(where, "the file or folder " + path);
-            return path;
+            return withPaths ? path : "";
         }
 
         @Override

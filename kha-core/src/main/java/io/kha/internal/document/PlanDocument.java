@@ -18,7 +18,6 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.JsonSize;
-import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,8 +34,9 @@ import java.util.function.UnaryOperator;
  * A plan as JSON. Reading refuses documents with unknown, missing, null or duplicate fields: a reader must have seen everything that is
  * applied.
  *
- * @param format the version of the format: 3; or 2, which has nothing of the history; or 1, which also lacks {@code identity} and {@code destroys}
+ * @param format the version of the format: 4; or 3, which lacks {@code origin}; or 2, which also has nothing of the history; or 1, which also lacks {@code identity} and {@code destroys}
  * @param cluster the name of the cluster
+ * @param origin what made the plan
  * @param identity the identity of the cluster; empty if there was no cluster
  * @param revision the last revision of the cluster's history that the plan builds on
  * @param updatesHistory whether an apply writes to that history
@@ -51,6 +51,7 @@ import java.util.function.UnaryOperator;
 public record PlanDocument(
         int format,
         String cluster,
+        PlanOrigin origin,
         String identity,
         int revision,
         boolean updatesHistory,
@@ -62,10 +63,8 @@ public record PlanDocument(
         List<Problem> problems,
         List<PlannedStep> steps) {
     /** The format of new plans. */
-    public static final int FORMAT = 3;
+    public static final int FORMAT = 4;
 
-    private static final List<String> SINCE_2 = List.of("identity", "destroys");
-    private static final List<String> SINCE_3 = List.of("revision", "updatesHistory", "highlights");
     private static final String MORE_HEAP =
             ": check that it is the right file, or give the program more heap with -Xmx";
     static final String TOO_LARGE = "the plan cannot be read: it needs more memory than this program has" + MORE_HEAP;
@@ -117,6 +116,7 @@ public record PlanDocument(
         return new PlanDocument(
                 format,
                 cluster,
+                origin,
                 identity,
                 revision,
                 updatesHistory,
@@ -137,7 +137,7 @@ public record PlanDocument(
                     ? withSteps(step -> StepLosses.with(step, List.of())).steps
                     : SimilarSteps.shortened(steps);
             tree.putPOJO("destroys", destroys).putPOJO("steps", written); // a tree of them would be ten times as large
-            tree.remove(lacking(format));
+            lacking(format).fieldNames().forEachRemaining(tree::remove);
             if (addresses.isEmpty()) {
                 tree.remove("addresses");
             }
@@ -147,9 +147,16 @@ public record PlanDocument(
         }
     }
 
-    /** The fields that came after a format. */
-    private static List<String> lacking(int format) {
-        return Lists.concat(format < 2 ? SINCE_2 : List.of(), format < 3 ? SINCE_3 : List.of());
+    /** The fields that came after a format, with the values that stand for them. */
+    private static ObjectNode lacking(int format) {
+        var fields = JSON.createObjectNode();
+        if (format < 2) {
+            fields.put("identity", "").putArray("destroys");
+        }
+        if (format < 3) {
+            fields.put("revision", 0).put("updatesHistory", false).putArray("highlights");
+        }
+        return format < 4 ? fields.set("origin", JSON.valueToTree(PlanOrigin.UNKNOWN)) : fields;
     }
 
     /** Returns the text of a saved plan's file. Plans grow with their hosts, so the heap is the only limit. */
@@ -190,19 +197,10 @@ public record PlanDocument(
                         + ", but this version of kha reads formats 1 to " + FORMAT + ": plan again with this version");
             }
             whole(tree, "", remedy);
-            var lacking = lacking(format.asInt());
-            if (lacking.stream().anyMatch(tree::has)) {
-                throw new KhaException(
-                        "the plan cannot be read: format " + format + " does not have the fields " + lacking + remedy);
-            }
-            if (format.asInt() < 3) {
-                ((ObjectNode) tree)
-                        .put("revision", 0)
-                        .put("updatesHistory", false)
-                        .putArray("highlights");
-            }
-            if (format.asInt() == 1) {
-                ((ObjectNode) tree).put("identity", "").putArray("destroys");
+            for (var field : lacking(format.asInt()).properties()) {
+                if (((ObjectNode) tree).replace(field.getKey(), field.getValue()) != null) {
+                    throw new KhaException("the plan cannot be read: format " + format + " does not have the field \"" + field.getKey() + "\"" + remedy);
+                }
             }
             if (!tree.has("addresses")) {
                 ((ObjectNode) tree).putObject("addresses");

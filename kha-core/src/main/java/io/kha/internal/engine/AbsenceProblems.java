@@ -41,7 +41,7 @@ final class AbsenceProblems {
             return Optional.of(Problem.warning(
                     host.name(), "the host is left out as requested: " + silence, "bring the host back" + AGAIN));
         }
-        var instead = facts.refuses(host) ? AGAIN : job.silentAdvice().apply(host, cluster);
+        var instead = facts.refuses(host) ? AGAIN : job.silentAdvice(host, cluster);
         var error = Problem.error(host.name(), silence + lostLogin(host), facts.remedy(host) + instead);
         errors.put(error, host);
         return Optional.of(error);

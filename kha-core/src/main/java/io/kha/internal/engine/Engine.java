@@ -10,13 +10,13 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.handover.Handover;
 import io.kha.internal.step.Symptom;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
-import io.kha.step.Recipe;
 import io.kha.step.Seen;
 import io.kha.step.Source;
 import io.kha.step.StatusPart;
@@ -55,7 +55,7 @@ public final class Engine implements AutoCloseable {
     public Plan plan(Cluster cluster, Job job) throws InterruptedException {
         var before = connections.executions();
         var facts = facts(cluster, job.leftAlone(cluster));
-        var planner = planner(cluster, job, job.recipe(), facts);
+        var planner = planner(cluster, job, facts);
         var plan = planner.result(connections.executions() - before);
         var highlights = job.highlights(
                 view(cluster, facts, job.inventory()),
@@ -68,9 +68,9 @@ public final class Engine implements AutoCloseable {
                 view(cluster, facts, Inventory.EMPTY));
     }
 
-    private Planner planner(Cluster cluster, Job job, Recipe recipe, Facts facts) throws InterruptedException {
+    private Planner planner(Cluster cluster, Job job, Facts facts) throws InterruptedException {
         connections.tasks().begin();
-        var planner = new Planner(cluster, job, recipe, facts, survey(cluster, facts, job), source.now());
+        var planner = new Planner(cluster, job, facts, survey(cluster, facts, job), source.now());
         planner.plan();
         return planner;
     }
@@ -89,18 +89,19 @@ public final class Engine implements AutoCloseable {
         if (given.saved()) {
             var before = connections.executions();
             var facts = UnfitWorkers.asIn(given, facts(given.cluster(), job.leftAlone(given.cluster())));
-            var recipe = SkippedSteps.ofFormat(job.recipe(), given.format());
-            var planner = planner(given.cluster(), job, recipe, facts);
+            var planner = planner(given.cluster(), job, facts);
             var fresh = planner.result(connections.executions() - before);
             var fleet = view(given.cluster(), facts, Inventory.EMPTY);
             var overtaken = job.overtaken(given, fleet);
             // Earlier formats do not tell, and of a plan without steps nothing else tells its job.
             boolean records = given.format() < 3 ? !given.isEmpty() : given.updatesHistory();
-            plan = given.with(fresh.steps(), fresh.problems(), fresh.executions())
+            plan = PlanOrigin.of(fresh).on(given).with(fresh.steps(), fresh.problems(), fresh.executions())
                     .withRevision(given.revision(), records && overtaken.isEmpty());
+            boolean hasWork = SavedPlanCheck.hasWork(fresh, planner);
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
-                            why -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
+                            why -> hasWork || !job.isInForce(given, fleet)))
+.or(() -> job.otherDefinition(given, fleet, hasWork))
                     .or(() -> SavedPlanCheck.stale(given, fresh, planner));
             if (stale.isPresent()) {
                 var failure = stale.get();

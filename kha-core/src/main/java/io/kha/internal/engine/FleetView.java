@@ -32,7 +32,7 @@ final class FleetView implements PlannedFleet, FleetCache {
     @Nullable
     private ReadDigests digests;
 
-    private @Nullable FleetView unchanged;
+    private @Nullable FleetView advisory;
 
     FleetView(Cluster cluster, Facts facts, @Nullable Overlay overlay, Inventory inventory, Cells cells, Instant now) {
         this.cluster = cluster;
@@ -54,13 +54,20 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
-    public Fleet unchanged() {
-        if (unchanged == null) { // only one, so that its cache lasts as long as this one
+    public Fleet advisory() {
+        if (advisory == null) { // only one, so that its cache lasts as long as this one
             var view = new FleetView(cluster, facts, null, inventory, cells, now);
-            view.unchanged = view;
-            unchanged = view;
+            view.advisory = view;
+            advisory = view;
         }
-        return unchanged;
+        return advisory;
+    }
+
+    @Override
+    public Fleet beforePlan() {
+        var view = new FleetView(cluster, facts, null, inventory, cells, now);
+        view.digests = digests;
+        return view;
     }
 
     /** Records in these digests what the next decisions are based on. */
@@ -82,7 +89,7 @@ final class FleetView implements PlannedFleet, FleetCache {
     public boolean answers(Host host) {
         var does = facts.silence(host) == null;
         if (digests != null) {
-            digests.answers(host, does);
+            digests.asked(host);
         }
         return does;
     }
@@ -153,7 +160,7 @@ final class FleetView implements PlannedFleet, FleetCache {
             }
             var answer = facts.get(host, read);
             if (digests != null) {
-                digests.saw(host, read, answer);
+                digests.asked(host).add(read);
             }
             return (A) answer;
         }

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** A recipe to plan or apply, with all that the engine must be told about it. */
 public interface Job {
+    /** The kind and the arguments by which a plan names this job. */
+    List<String> name();
+
     Recipe recipe();
 
     Inventory inventory();
@@ -43,7 +45,7 @@ public interface Job {
     List<Problem> review(Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused);
 
     /** How the remedy for a host that does not answer ends; it begins with making the host reachable. */
-    BiFunction<Host, Cluster, String> silentAdvice();
+    String silentAdvice(Host host, Cluster cluster);
 
     /** How a caller leaves out workers that cause errors; empty if plans do not advise that. */
     Optional<WorkerAdvice> workerAdvice();
@@ -67,6 +69,9 @@ public interface Job {
 
     /** Refuses a plan that another apply has overtaken. */
     Optional<Failure> overtaken(Plan plan, Fleet fleet);
+
+    /** Refuses a saved plan that was read with another definition than its own. */
+    Optional<Failure> otherDefinition(Plan plan, Fleet fleet, boolean hasWork);
 
     /** Whether what a plan has brought about still holds, as far as the history tells. */
     boolean isInForce(Plan plan, Fleet fleet);

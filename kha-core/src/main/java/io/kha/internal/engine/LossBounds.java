@@ -7,7 +7,6 @@ import io.kha.PlannedStep;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Refusal;
-import io.kha.internal.step.StepId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +23,7 @@ final class LossBounds {
 
     /**
      * Why the plan cannot be applied; empty if it names all that these steps destroy. Things are compared by kind and name, because pods
-     * move between nodes. A plan of format 1 could name nothing, and is applied as it always was.
+     * move between nodes.
      */
     static Optional<Failure> refusal(Plan plan, List<PlannedStep> now) {
         var named = plan.destroys().stream().map(LossBounds::key).collect(Collectors.toSet());
@@ -32,10 +31,9 @@ final class LossBounds {
         var unnamed = losses(now)
                 .filter(loss -> !isShortLived(loss) || !namespaces.contains(namespace(loss)))
                 .filter(loss -> !named.contains(key(loss)))
-                .filter(loss -> plan.format() > 2 || !isOfRelease(loss))
                 .filter(loss -> !(OF_NODES.contains(loss.kind()) && named.contains(List.of(Loss.UNKNOWN, loss.host()))))
                 .toList();
-        if (unnamed.isEmpty() || plan.format() == 1) {
+        if (unnamed.isEmpty()) {
             return Optional.empty();
         }
         var first = unnamed.get(0);
@@ -94,13 +92,6 @@ final class LossBounds {
     private static boolean isShortLived(Loss loss) {
         return loss.kind().equals(Loss.POD)
                 || loss.kind().equals(Loss.EMPTY_DIR) && loss.name().contains("/Job/");
-    }
-
-    /** Before format 3, a plan named a dropped release for all of its objects, and promised that data stays. */
-    private static boolean isOfRelease(Loss loss) {
-        return loss.step().equals(StepId.CHARTS_REMOVED.id())
-                && loss.kind().equals(Loss.OBJECT)
-                && !loss.name().matches("(.*/)?(PersistentVolume(Claim)?|Namespace|CustomResourceDefinition)/.*");
     }
 
     private static List<String> namespace(Loss loss) {

@@ -7,6 +7,7 @@ import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.step.Harmless;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,10 +46,10 @@ final class Planner {
     private final Instant now;
     private final UnfitWorkers unfit;
     private final AbsenceProblems absent;
+    private final ReadDigests digests;
 
     private final List<PlannedStep> steps = new ArrayList<>();
     private final Map<String, List<Op>> ops = new HashMap<>();
-    private final Map<String, Predicate<String>> stillAnswers = new HashMap<>();
     private final Set<Problem> problems = new LinkedHashSet<>();
     private final List<Problem> closed = new ArrayList<>();
     private final Map<Op, PlannedOp> writes = new HashMap<>();
@@ -58,16 +58,16 @@ final class Planner {
     private final Map<Graph.Node, UnknownRead> asking = new LinkedHashMap<>();
     private final Set<Read<?>> forReviews = new HashSet<>();
 
-    /** Plans the job's recipe, or the part of it that is given. */
-    Planner(Cluster cluster, Job job, Recipe recipe, Facts facts, Survey survey, Instant now) {
+    Planner(Cluster cluster, Job job, Facts facts, Survey survey, Instant now) {
         this.cluster = cluster;
         this.job = job;
-        this.recipe = StepSeries.expanded(recipe, cluster);
+        this.recipe = StepSeries.expanded(job.recipe(), cluster);
         this.graph = new Graph(cluster, this.recipe);
         this.facts = facts;
         this.survey = survey;
         this.now = now;
         this.absent = new AbsenceProblems(cluster, facts, job);
+        this.digests = new ReadDigests(facts);
         this.unfit = new UnfitWorkers(cluster, facts, job);
     }
 
@@ -160,6 +160,7 @@ final class Planner {
         problems.addAll(cluster.warnings());
         var overlay = new Overlay(facts);
         var fleet = view(overlay);
+        fleet.follow(digests);
         graph.hosts().forEach(host -> absent.problem(host).ifPresent(problems::add));
         boolean api = !fleet.answering(cluster.masters()).isEmpty(); // there is none without a master
         for (var node : graph.nodes()) {
@@ -192,10 +193,9 @@ final class Planner {
     }
 
     private void decide(Graph.Node node, FleetView fleet, Overlay overlay) {
-        var digests = new ReadDigests(node.host());
-        fleet.follow(digests);
+        digests.begin();
         try {
-            plan(node, node.decide(fleet), false, overlay, digests);
+            plan(node, node.decide(fleet), false, overlay);
         } catch (UnknownRead u) {
             if (u.why() == UnknownRead.Why.UNASKED) {
                 ask(node, u);
@@ -205,13 +205,13 @@ final class Planner {
                         Problem.error(
                                 where(node), String.valueOf(u.getMessage()), Remedies.of(u) + ", then plan again")));
             } else {
-                bound(node, fleet, u, overlay, digests);
+                bound(node, fleet, u, overlay);
             }
         }
     }
 
     /** Plans the most that the step may do. If that cannot be known either, the plan gets an error. */
-    private void bound(Graph.Node node, FleetView fleet, UnknownRead unknown, Overlay overlay, ReadDigests digests) {
+    private void bound(Graph.Node node, FleetView fleet, UnknownRead unknown, Overlay overlay) {
         if (unknown.why() == UnknownRead.Why.UNANSWERED && refused(unknown.host())) {
             return; // the host has said why
         }
@@ -221,7 +221,7 @@ final class Planner {
                 unanswered.add(unknown);
                 return;
             }
-            plan(node, most, true, overlay, digests);
+            plan(node, most, true, overlay);
         } catch (UnknownRead u) {
             if (u.why() == UnknownRead.Why.UNASKED) {
                 ask(node, u);
@@ -259,7 +259,7 @@ final class Planner {
                         Remedies.reach(gates.get(0).host()) + ", then plan again"));
     }
 
-    private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay, ReadDigests digests) {
+    private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay) {
         if (decision instanceof Decision.Refused r) {
             problems.add(unfit.refusal(node, Problem.error(r.where(), r.what(), r.remedy())));
         } else if (decision instanceof Decision.Change c) {
@@ -269,7 +269,6 @@ final class Planner {
                 var planned = overlay.get(node.host(), read);
                 return planned != null ? planned : facts.find(node.host(), read);
             });
-            var changes = touched(node.host(), c.ops());
             steps.add(new PlannedStep(
                     node.step().id(),
                     node.step().title(),
@@ -278,18 +277,8 @@ final class Planner {
                     c.ops().stream().map(this::shown).toList(),
                     open,
                     diff,
-                    digests.digest(changes)));
-            var place = node.step().id() + "@" + node.host().name();
-            ops.put(place, c.ops());
-            var made = digests.own(changes);
-            stillAnswers.put(
-                    place,
-                    seen -> ReadDigests.stillAnswers(
-                            seen,
-                            node.host(),
-                            facts,
-                            made,
-                            Lists.concat(survey.reads(node), facts.asked(node.host()))));
+                    digests.seen(node.host(), touched(node.host(), c.ops()))));
+            ops.put(node.step().id() + "@" + node.host().name(), c.ops());
             for (Op op : c.ops()) {
                 overlay.lay(node.host(), op);
             }
@@ -316,11 +305,8 @@ final class Planner {
                 : Optional.empty();
     }
 
-    /** Whether the host of a planned step still gives the answers on which an earlier plan has based that step. */
-    boolean stillAnswers(PlannedStep step, String seen) {
-        return stillAnswers
-                .getOrDefault(step.id() + "@" + step.host(), any -> false)
-                .test(seen);
+    ReadDigests digests() {
+        return digests;
     }
 
     Plan result(int executions) {
@@ -330,6 +316,7 @@ final class Planner {
                 .map(Host::name)
                 .filter(name -> steps.stream().noneMatch(step -> step.host().equals(name)))
                 .forEach(accepted::add);
-        return Plan.of(cluster, steps, problems(), executions, accepted).withIdentity("");
+        return new PlanOrigin("", "", job.name(), unfit.leftOut())
+                .on(Plan.of(cluster, steps, problems(), executions, accepted));
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
+import io.kha.PlannedStep;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.transport.ApiAnswer;
@@ -16,8 +17,9 @@ import io.kha.transport.FileState;
 import io.kha.transport.ImageList;
 import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,152 +27,120 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Digests of everything that a decision was based on. There is one for the step's own host, one for the other hosts and one for the API:
- * changes that a run made itself explain a difference in some of them, but not in the others.
+ * The reads that a decision used, as {@link PlannedStep#seen()} has them: for each host {@code NAME=DIGEST:READ:READ..}, separated by
+ * spaces. A read is named by a short hash. Its answer has no digest of its own, from which a password could be guessed.
  */
 final class ReadDigests {
-    private static final int PARTS = 3;
-    private static final int LENGTH = 32;
-    private static final int MOST_OTHER_READS = 14;
-
-    /** For each number of them: all choices among 14 reads, and all pairs among 89. */
-    private static final int TRIES = 4000;
-
+    private static final int DIGEST_LENGTH = 32;
+    private static final int ID_LENGTH = 10;
     private static final List<String> PASSING = List.of("status", "resourceVersion", "managedFields");
 
-    private static final String UNKNOWN = "changed";
-    private static final String NOTHING = digestOf(Map.of());
+    /** In place of the digest and the reads of a step's own host, once a run has changed that host. */
+    private static final String CHANGED = "changed";
 
-    private record Answer(Host host, Read<?> read, Object value) {}
+    private final Facts facts;
+    private final Map<Read<?>, String> ids = new HashMap<>();
+    private final Map<Host, Set<Read<?>>> used = new LinkedHashMap<>();
 
-    private final Host own;
-    private final Map<Host, Boolean> answering = new HashMap<>();
-    private final List<Answer> answers = new ArrayList<>();
-
-    ReadDigests(Host own) {
-        this.own = own;
+    ReadDigests(Facts facts) {
+        this.facts = facts;
     }
 
-    /** Notes whether a host answered. */
-    void answers(Host host, boolean does) {
-        answering.put(host, does);
+    /** Begins the next decision. */
+    void begin() {
+        used.clear();
     }
 
-    /** Notes the answer to a read. */
-    void saw(Host host, Read<?> read, Object answer) {
-        answers.add(new Answer(host, read, answer));
+    /** Notes that the decision depends on whether a host answers, and returns the reads that it has used there. */
+    Set<Read<?>> asked(Host host) {
+        return used.computeIfAbsent(host, any -> new HashSet<>());
     }
 
-    /**
-     * Computes the digests. This happens only when a step has something to do, because most have not. Reads that the step itself changes on
-     * its host do not count: the plan's diff shows them.
-     */
-    String digest(Set<Read<?>> changes) {
-        var seen = List.of(new TreeMap<String, String>(), new TreeMap<String, String>(), new TreeMap<String, String>());
-        answering.forEach((host, does) -> seen.get(part(host)).put(host.name(), String.valueOf(does)));
-        for (var a : answers) {
-            if (!a.host().equals(own) || !changes.contains(a.read())) {
-                seen.get(part(a.host())).put(key(a.host(), a.read()), text(a.read(), a.value()));
-            }
-        }
-        return seen.stream().map(ReadDigests::digestOf).collect(Collectors.joining("-"));
+    /** The record of the decision. Reads that the step itself changes on its host do not count: the plan's diff shows them. */
+    String seen(Host own, Set<Read<?>> changes) {
+        asked(own).removeAll(changes);
+        var hosts = new TreeMap<String, String>();
+        used.forEach((host, reads) -> hosts.put(host.name(), digest(host, reads)));
+        return written(hosts);
     }
 
-    /** The reads of the step's own host that count for the digests. */
-    List<Read<?>> own(Set<Read<?>> changes) {
-        return answers.stream()
-                .filter(a -> a.host().equals(own) && !changes.contains(a.read()))
-                .<Read<?>>map(Answer::read)
-                .toList();
+    private String digest(Host host, Collection<Read<?>> reads) {
+        var answers = new TreeMap<String, String>();
+        reads.forEach(read -> answers.put(id(read), text(read, facts.find(host, read))));
+        var digest = sha256((facts.silence(host) == null) + " " + answers).substring(0, DIGEST_LENGTH);
+        return String.join(":", Lists.concat(List.of(digest), answers.keySet()));
     }
 
-    /**
-     * Whether a host still gives the answers from which these digests were made. They do not say to which reads, and a decision makes others
-     * when other hosts have got further. So this tries the reads that it has made now, with more and more candidates added or left out.
-     */
-    static boolean stillAnswers(String digests, Host host, Facts facts, List<Read<?>> made, List<Read<?>> candidates) {
-        var all = new LinkedHashMap<>(Map.of(host.name(), "true"));
-        for (var read : Lists.concat(made, candidates)) {
-            Optional.ofNullable(facts.find(host, read)).ifPresent(a -> all.put(key(host, read), text(read, a)));
-        }
-        var keys = List.copyOf(all.keySet());
-        var now = made.stream().map(read -> key(host, read)).collect(Collectors.toSet());
-        return IntStream.rangeClosed(1, MOST_OTHER_READS)
-                .anyMatch(count -> choices(keys, count).limit(TRIES).anyMatch(other -> {
-                    var tried = new TreeMap<>(all);
-                    tried.keySet().removeIf(key -> now.contains(key) == other.contains(key));
-                    return digests.startsWith(digestOf(tried));
-                }));
+    private String id(Read<?> read) {
+        return ids.computeIfAbsent(read, any -> sha256(read.toString()).substring(0, ID_LENGTH));
     }
 
-    /** The ways to choose so many keys; those among the first keys come first. */
-    private static Stream<List<String>> choices(List<String> keys, int count) {
-        return count == 0
-                ? Stream.of(List.of())
-                : IntStream.range(count - 1, keys.size()).boxed().flatMap(last -> choices(
-                                keys.subList(0, last), count - 1)
-                        .map(earlier -> Lists.with(earlier, keys.get(last))));
+    private static String sha256(String text) {
+        return Digests.sha256(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String key(Host host, Read<?> read) {
-        return host.name() + ' ' + read;
+    /** Empty before format 4, which did not name the reads. */
+    private static Map<String, String> byHost(String seen) {
+        return Stream.of(seen.split(" "))
+                .map(entry -> entry.split("=", 2))
+                .filter(entry -> entry.length == 2)
+                .collect(Collectors.toMap(entry -> entry[0], entry -> entry[1], (first, second) -> first, TreeMap::new));
     }
 
-    private static String digestOf(Map<String, String> part) {
-        return Digests.sha256(part.toString().getBytes(StandardCharsets.UTF_8)).substring(0, LENGTH);
-    }
-
-    private int part(Host host) {
-        return host.equals(own) ? 0 : host.equals(Fleet.API) ? 2 : 1;
-    }
-
-    /** Whether the digests have this format. Plans saved by the first releases have another one. */
-    static boolean known(String digests) {
-        return digests.split("-", -1).length == PARTS;
+    private static String written(Map<String, String> hosts) {
+        return hosts.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
     }
 
     /**
-     * Returns the digests of a step, ignoring the parts that a run may have changed when it changed these hosts. A change on any host may
-     * also change the API.
+     * What still binds a step after a run has changed these hosts. Any change can show in the API, and a change of one of the other hosts
+     * in all of them, as in the members of etcd.
      */
-    static String after(String digests, String host, Set<String> changed) {
-        if (changed.isEmpty() || !known(digests)) {
-            return digests;
+    static String after(PlannedStep step, Set<String> changed) {
+        if (changed.isEmpty()) {
+            return step.seen();
         }
-        var parts = digests.split("-", -1);
-        boolean own = changed.contains(host) || host.equals(Fleet.API.name());
-        boolean others = changed.size() > 1 || !changed.contains(host);
-        return String.join("-", own ? UNKNOWN : parts[0], others ? UNKNOWN : parts[1], UNKNOWN);
+        var own = step.host();
+        var hosts = byHost(step.seen());
+        hosts.remove(Fleet.API.name());
+        if (!changed.equals(Set.of(own))) {
+            hosts.keySet().retainAll(Set.of(own));
+        }
+        if (changed.contains(own) || own.equals(Fleet.API.name())) {
+            hosts.put(own, CHANGED);
+        }
+        return written(hosts);
     }
 
     /** Whether a run has changed the step's own host since. */
-    static boolean ownChanged(String digests) {
-        return digests.startsWith(UNKNOWN);
+    static boolean ownChanged(PlannedStep step) {
+        return CHANGED.equals(byHost(step.seen()).get(step.host()));
     }
 
-    /**
-     * Whether the digests are equal, except for the parts that are known to have changed. A half-done step may no longer ask other hosts.
-     *
-     * @param stillAnswers whether the step's own host is as the earlier digests say, although it is asked other things now
-     */
-    static boolean same(String before, String now, Predicate<String> stillAnswers) {
-        var old = before.split("-", -1);
-        var fresh = now.split("-", -1);
-        return old.length == fresh.length
-                && IntStream.range(0, old.length)
-                        .allMatch(i -> old[i].equals(UNKNOWN)
-                                || old[i].equals(fresh[i])
-                                || (ownChanged(before) && fresh[i].equals(NOTHING))
-                                || (i == 0 && before.endsWith(UNKNOWN) && stillAnswers.test(before)));
+    /** The first host that gives other answers than a saved step has recorded. A half-done step may no longer ask other hosts. */
+    Optional<String> differing(String saved, PlannedStep now, Map<String, Host> hosts) {
+        var before = byHost(saved);
+        var fresh = byHost(now.seen());
+        if (before.remove(now.host(), CHANGED)) {
+            before.keySet().retainAll(fresh.keySet());
+        }
+        before.entrySet().removeAll(fresh.entrySet());
+        before.entrySet().removeIf(it -> stillAnswers(hosts.get(it.getKey()), it.getValue()));
+        return before.keySet().stream().findFirst();
     }
 
-    private static String text(Read<?> read, Object answer) {
+    /** A decision makes other reads when the run has got further, so the recorded ones are looked up. */
+    private boolean stillAnswers(@Nullable Host host, String recorded) {
+        var named = Set.copyOf(List.of(recorded.split(":")));
+        return host != null
+                && recorded.equals(digest(host, facts.asked(host).stream().filter(read -> named.contains(id(read))).toList()));
+    }
+
+    private static String text(Read<?> read, @Nullable Object answer) {
         if (answer instanceof FileState f) {
             return f.kind() + " " + f.mode() + " " + f.owner() + " " + f.sha256();
         } else if (answer instanceof CommandAnswer c) {
@@ -183,7 +153,7 @@ final class ReadDigests {
         } else if (answer instanceof ApiAnswer a) {
             return a.status() + " " + lasting(a.body());
         }
-        return answer.toString();
+        return String.valueOf(answer);
     }
 
     /** An object or list of the API without the fields that change by themselves. */

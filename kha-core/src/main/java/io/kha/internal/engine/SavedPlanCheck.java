@@ -1,14 +1,21 @@
 package io.kha.internal.engine;
 
 import io.kha.Failure;
+import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.step.Refusal;
+import io.kha.internal.util.Build;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import io.kha.step.Fleet;
 import io.kha.transport.Op;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +34,13 @@ final class SavedPlanCheck {
     private final PlanBounds bounds;
     private final Map<List<String>, PlannedStep> shown;
     private final Set<String> changed = new HashSet<>();
-
-    /** Whether an earlier release saved the plan, which had other digests. */
-    private final boolean earlier;
+    private final Map<String, Host> hosts = new HashMap<>();
 
     private SavedPlanCheck(Plan saved, Plan now) {
         this.bounds = new PlanBounds(saved);
         this.shown = byPlace(saved);
-        this.earlier = saved.steps().stream().anyMatch(step -> !ReadDigests.known(step.seen()));
+        Lists.concat(now.cluster().hosts(), now.cluster().leaving(), List.of(Fleet.API))
+                .forEach(host -> hosts.put(host.name(), host));
         var left = byPlace(now);
         for (var step : saved.steps()) {
             var same = left.get(place(step));
@@ -42,7 +48,7 @@ final class SavedPlanCheck {
                     || StepLosses.executed(same).size()
                             < StepLosses.executed(step).size()
                     || !commands(same).containsAll(commands(step)) // only a part of one is left
-                    || ReadDigests.ownChanged(step.seen())) {
+                    || ReadDigests.ownChanged(step)) {
                 changed.add(step.host());
             }
         }
@@ -65,9 +71,20 @@ final class SavedPlanCheck {
         return now.steps().stream()
                 .flatMap(step -> planner.ops(step).stream()
                         .filter(needed -> needed.stream().anyMatch(Op::changes)) // to wait is always allowed
-                        .flatMap(needed -> held.refusal(step, needed, planner).stream()))
+                        .flatMap(needed -> held.whyNot(step, needed, planner.digests()).stream())
+.map(why -> Refusal.of(step.host(), step.id(), why, REMEDY)))
                 .findFirst()
-                .or(() -> LossBounds.refusal(saved, now.steps()));
+                .or(() -> LossBounds.refusal(saved, now.steps()))
+                .map(why -> Refusal.of(why.host(), why.step(), otherBuild(saved) + why.said(), why.remedy()));
+    }
+
+    /** Scripts and reads change between builds, which is then the likely cause. */
+    private static String otherBuild(Plan saved) {
+        var kha = PlanOrigin.of(saved).kha();
+        return kha.equals(Build.current().toString())
+                ? ""
+                : "the saved plan comes from " + (kha.isEmpty() ? "an earlier version of kha" : "kha " + Shown.plain(kha))
+                        + ", and this is kha " + Build.current() + ": ";
     }
 
     /** Whether the hosts differ from what a plan made now wants. To wait changes nothing. */
@@ -78,28 +95,16 @@ final class SavedPlanCheck {
                         .anyMatch(ops -> ops.stream().anyMatch(Op::changes));
     }
 
-    private Optional<Failure> refusal(PlannedStep now, List<Op> ops, Planner planner) {
+    private Optional<String> whyNot(PlannedStep now, List<Op> ops, ReadDigests digests) {
         var before = shown.get(place(now));
-        var beyond = bounds.beyond(now.id(), now.host(), ops);
-        var reason = "";
-        if (earlier) {
-            reason = beyond.map(what ->
-                            "the saved plan comes from an earlier version of kha, and this version does something else here: "
-                                    + what)
-                    .orElse("");
-        } else if (before == null) {
-            reason = "the saved plan does not show this step, which has become necessary since (" + now.reason() + ")";
-        } else if (!ReadDigests.same(
-                ReadDigests.after(before.seen(), now.host(), changed),
-                now.seen(),
-                seen -> planner.stillAnswers(now, seen))) {
-            reason = "the state that this step was planned for has changed since the plan was saved";
-        } else if (beyond.isPresent() || !changed.contains(now.host()) && !within(before.diff(), now.diff())) {
-            reason =
-                    "the saved plan shows other changes for this step: the host, the definition or the version of kha has changed since"
-                            + beyond.map(what -> " (" + what + ")").orElse("");
+        if (before == null) {
+            return Optional.of("the saved plan does not show this step, which has become necessary since (" + now.reason() + ")");
         }
-        return reason.isEmpty() ? Optional.empty() : Optional.of(Refusal.of(now.host(), now.id(), reason, REMEDY));
+        var other = "the saved plan shows other changes for this step than it needs now";
+        return digests.differing(ReadDigests.after(before, changed), now, hosts)
+                .map(host -> "the state that this step was planned for has changed since the plan was saved, on " + Shown.plain(host))
+                .or(() -> bounds.beyond(now.id(), now.host(), ops).map(what -> other + " (" + what + ")"))
+                .or(() -> Optional.of(other).filter(any -> !changed.contains(now.host()) && !within(before.diff(), now.diff())));
     }
 
     /**

@@ -99,7 +99,7 @@ final class Schedule {
                         s.ops(),
                         s.open(),
                         s.diff(),
-                        ReadDigests.after(s.seen(), s.host(), changed)))
+                        ReadDigests.after(s, changed)))
                 .toList();
         return plan.with(LossBounds.carriedOver(plan, steps, graph), UnfitWorkers.in(plan), executions);
     }

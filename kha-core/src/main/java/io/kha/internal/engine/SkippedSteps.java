@@ -3,8 +3,6 @@ package io.kha.internal.engine;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.Safeguard;
-import io.kha.internal.step.Trait;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
@@ -19,18 +17,7 @@ final class SkippedSteps {
     /** Leaves out the maintenance steps that a plan does not show. */
     static Recipe onlyPlanned(Recipe recipe, Plan plan) {
         var shown = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
-        return without(recipe, step -> step instanceof MaintenanceStep rare && !shown.contains(rare.shownAs()));
-    }
-
-    /** Leaves out the precautions that came after a saved plan's format. */
-    static Recipe ofFormat(Recipe recipe, int format) {
-        return without(
-                recipe,
-                step -> format == 1 && step instanceof Safeguard
-                        || format <= 2 && Trait.NEWER_THAN_FORMAT_2.isOf(step.id()));
-    }
-
-    private static Recipe without(Recipe recipe, Predicate<Step> skipped) {
+        Predicate<Step> skipped = step -> step instanceof MaintenanceStep rare && !shown.contains(rare.shownAs());
         var ids = recipe.placements().stream()
                 .map(Placement::step)
                 .filter(skipped)

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
-import io.kha.internal.step.FrozenWords;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.step.Trait;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,7 +49,16 @@ final class UnfitWorkers {
 
     /** The warnings of a plan about the workers that it leaves out. */
     static List<Problem> in(Plan plan) {
-        return plan.problems().stream().filter(FrozenWords::leavesWorkerOut).toList();
+        var names = PlanOrigin.of(plan).leftOut(plan);
+        return plan.problems().stream().filter(it -> names.contains(it.where())).toList();
+    }
+
+    /** The names of the workers that answer and are left out. */
+    List<String> leftOut() {
+        return cluster.workers().stream()
+                .filter(worker -> facts.leftOut(worker) != null && !cluster.outForRepair().contains(worker))
+                .map(Host::name)
+                .toList();
     }
 
     /** Facts in which the workers that a plan has left out stay out, even if they are fit by now. */
@@ -84,7 +93,7 @@ final class UnfitWorkers {
                 .filter(host -> job.absent().contains(host.name()) && mayBeLeftOut(host))
                 .forEach(host -> unfit.putIfAbsent(host, error)));
         unfit.forEach((host, error) -> facts.leaveOut(
-                host, Problem.warning(host.name(), FrozenWords.LEFT_OUT + error.what(), error.remedy())));
+                host, Problem.warning(host.name(), "the worker answers, but is left out as requested: " + error.what(), error.remedy())));
         return !unfit.isEmpty();
     }
 

@@ -4,9 +4,12 @@ import io.kha.Cluster;
 import io.kha.Failure;
 import io.kha.Highlight;
 import io.kha.Host;
+import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.Rotation;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.engine.Job;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.Highlights;
@@ -24,6 +27,7 @@ import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Reviewer.Review;
 import io.kha.internal.step.Reviewer.Topic;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
@@ -33,92 +37,84 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The jobs of the engine: to apply a definition, to reset, to rotate and to restore. */
-public record ClusterJob(
-        Recipe recipe,
-        Inventory inventory,
-        Set<String> absent,
-        BiFunction<Host, Cluster, String> silentAdvice,
-        Optional<WorkerAdvice> workerAdvice,
-        Function<Fleet, Optional<Problem>> warning,
-        Consumer<Fleet> observer)
-        implements Job {
+public record ClusterJob(List<String> name, Recipe recipe, Inventory inventory, Set<String> absent, Consumer<Fleet> observer) implements Job {
+    // These words are in saved plans.
+    private static final String APPLY = "apply";
+    private static final String RESET_CLUSTER = "reset-cluster";
+    private static final String RESET_HOSTS = "reset-hosts";
+    private static final String ROTATE = "rotate";
+    private static final String RESTORE = "restore";
+
+    private ClusterJob(String kind, List<?> arguments, Recipe recipe, Inventory inventory, Set<String> absent) {
+        this(name(kind, arguments), recipe, inventory, absent, fleet -> {});
+    }
+
+    private static List<String> name(String kind, List<?> arguments) {
+        return Stream.concat(Stream.of(kind), arguments.stream().map(String::valueOf)).toList();
+    }
+
     public static ClusterJob apply(Recipe recipe, Inventory inventory, Set<String> absent) {
-        BiFunction<Host, Cluster, String> advice =
-                (host, cluster) -> ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host));
-        // For a worker that does not answer, that advice has named the call already.
-        return new ClusterJob(
-                recipe,
-                inventory,
-                absent,
-                advice,
-                workers(recipe, Remedy.PLAN_WITHOUT, false),
-                fleet -> Optional.empty(),
-                fleet -> {});
+        return new ClusterJob(APPLY, List.of(), recipe, inventory, absent);
     }
 
     public static Job resetCluster(Set<String> absent) {
-        BiFunction<Host, Cluster, String> advice =
-                (host, cluster) -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
-        return new ClusterJob(
-                ResetRecipe.ofCluster(),
-                Inventory.EMPTY,
-                absent,
-                advice,
-                Optional.empty(),
-                fleet -> new Ownership(fleet).leftRunning(),
-                fleet -> {});
+        return new ClusterJob(RESET_CLUSTER, List.of(), ResetRecipe.ofCluster(), Inventory.EMPTY, absent);
     }
 
     public static Job resetHosts(List<Host> hosts, Set<String> absent) {
-        BiFunction<Host, Cluster, String> advice = (host, cluster) -> ", or name it in " + Remedy.LEAVING.in(cluster);
-        return new ClusterJob(
-                ResetRecipe.ofHosts(hosts),
-                Inventory.EMPTY,
-                absent,
-                advice,
-                Optional.empty(),
-                ResetRecipe::duringRotation,
-                fleet -> {});
+        var names = hosts.stream().map(Host::name).toList();
+        return new ClusterJob(RESET_HOSTS, names, ResetRecipe.ofHosts(hosts), Inventory.EMPTY, absent);
     }
 
     /** A stage of a rotation, which needs all hosts. */
-    public static Job rotate(Recipe stage, Inventory inventory) {
-        return new ClusterJob(
-                stage,
-                inventory,
-                Set.of(),
-                (host, cluster) -> ", then plan again",
-                Optional.empty(),
-                fleet -> Optional.empty(),
-                fleet -> {});
-    }
-
-    /** The same job, which also shows the hosts that its plan has read. */
-    ClusterJob observed(Consumer<Fleet> by) {
-        return new ClusterJob(recipe, inventory, absent, silentAdvice, workerAdvice, warning, by);
+    public static Job rotate(Inventory inventory, Rotation stage, Rotation.Key... keys) {
+        var arguments = Stream.concat(Stream.of(stage), Stream.of(keys)).toList();
+        return new ClusterJob(ROTATE, arguments, RotationRecipe.of(stage, keys), inventory, Set.of());
     }
 
     /** Adds the steps of a restore to the job that applies the definition. */
     static Job restore(Job apply, Restore restore) {
-        return restore(apply, RestoreAddons.recipe(apply.recipe(), restore));
+        var recipe = RestoreAddons.recipe(apply.recipe(), restore);
+        return new ClusterJob(RESTORE, restore.arguments(), recipe, apply.inventory(), apply.absent());
     }
 
-    private static Job restore(Job apply, Recipe recipe) {
-        BiFunction<Host, Cluster, String> advice = (host, cluster) ->
-                "; or keep it switched off, and delete it from the definition or put a bare host in its place";
-        var workers = workers(recipe, Remedy.RESTORE_WITHOUT, true);
-        return new ClusterJob(
-                recipe, apply.inventory(), apply.absent(), advice, workers, fleet -> Optional.empty(), fleet -> {});
+    /** The same job, which also shows the hosts that its plan has read. */
+    ClusterJob observed(Consumer<Fleet> by) {
+        return new ClusterJob(name, recipe, inventory, absent, by);
+    }
+
+    @Override
+    public String silentAdvice(Host host, Cluster cluster) {
+        return switch (name.get(0)) {
+            case APPLY -> ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host));
+            case RESET_CLUSTER -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
+            case RESET_HOSTS -> ", or name it in " + Remedy.LEAVING.in(cluster);
+            case RESTORE -> "; or keep it switched off, and delete it from the definition or put a bare host in its place";
+            default -> ", then plan again";
+        };
     }
 
     /** Only a recipe with the step that finds hosts unfit gives advice about workers. */
-    private static Optional<WorkerAdvice> workers(Recipe recipe, Remedy call, boolean alsoSilent) {
-        return Trait.JUDGES_HOSTS.isIn(recipe) ? Optional.of(new WorkerAdvice(call, alsoSilent)) : Optional.empty();
+    @Override
+    public Optional<WorkerAdvice> workerAdvice() {
+        // In an apply, the advice for a worker that does not answer has named the call already.
+        boolean restores = name.get(0).equals(RESTORE);
+        return Optional.of(new WorkerAdvice(restores ? Remedy.RESTORE_WITHOUT : Remedy.PLAN_WITHOUT, restores))
+                .filter(any -> Trait.JUDGES_HOSTS.isIn(recipe));
+    }
+
+    private Optional<Problem> warning(Fleet fleet) {
+        return switch (name.get(0)) {
+            case RESET_CLUSTER -> new Ownership(fleet).leftRunning();
+            case RESET_HOSTS -> ResetRecipe.duringRotation(fleet);
+            default -> Optional.empty();
+        };
     }
 
     /** Gets the definition's files. */
@@ -127,7 +123,7 @@ public record ClusterJob(
     }
 
     /**
-     * The job that has made a plan. Saved plans do not name their job, so the ids of their steps tell.
+     * The job that has made a plan.
      *
      * @param recipe the recipe that applies definitions
      * @param inventory is not asked for a reset, which must work without the definition's files
@@ -137,20 +133,37 @@ public record ClusterJob(
             throws InterruptedException {
         var absent = new HashSet<>(plan.absent());
         absent.addAll(more);
-        if (ResetRecipe.isOfCluster(plan)) {
-            return resetCluster(absent);
-        }
-        var reset = ResetRecipe.hosts(plan);
-        if (reset.isPresent()) {
-            return resetHosts(reset.get(), absent);
-        }
-        var stage = RotationRecipe.of(plan);
-        if (stage.isPresent()) {
-            return rotate(stage.get(), inventory.get());
-        }
-        var restore = restores.in(plan);
-        var apply = apply(recipe, inventory.get(), absent);
-        return restore.isPresent() ? restore(apply, RestoreAddons.recipe(apply.recipe(), restore.get(), plan)) : apply;
+        var name = Optional.of(PlanOrigin.of(plan).job()).filter(it -> !it.isEmpty()).orElseGet(() -> bySteps(plan));
+        var arguments = name.subList(1, name.size());
+        Supplier<KhaException> unknown = () -> new KhaException(
+                "the plan is for a job that this kha does not know (" + Shown.plain(String.join(" ", name)) + "): plan again");
+        return switch (name.get(0)) {
+            case APPLY -> apply(recipe, inventory.get(), absent);
+            case RESET_CLUSTER -> resetCluster(absent);
+            case RESET_HOSTS -> resetHosts(arguments.stream().map(plan.cluster()::host).toList(), absent);
+            case ROTATE -> rotate(
+                    inventory.get(),
+                    among(arguments, Rotation.values()).findFirst().orElseThrow(unknown),
+                    among(arguments, Rotation.Key.values()).toArray(Rotation.Key[]::new));
+            case RESTORE -> {
+                var restore = restores.named(arguments, plan.cluster());
+                yield restore(apply(recipe, inventory.get(), absent), restore);
+            }
+            default -> throw unknown.get();
+        };
+    }
+
+    /** For a plan that does not name its job: one from before format 4, or one that a program has made by {@link Plan#of}. */
+    private static List<String> bySteps(Plan plan) {
+        return ResetRecipe.hosts(plan)
+                .map(hosts -> name(RESET_HOSTS, hosts.stream().map(Host::name).toList()))
+                .or(() -> RotationRecipe.stageAndKeys(plan).map(it -> name(ROTATE, it)))
+                .or(() -> Restore.argumentsIn(plan).map(it -> name(RESTORE, it)))
+                .orElse(List.of(Trait.DESTROYS_CLUSTER.isAmong(plan.steps()) ? RESET_CLUSTER : APPLY));
+    }
+
+    private static <T> Stream<T> among(List<String> names, T[] all) {
+        return Stream.of(all).filter(it -> names.contains(it.toString()));
     }
 
     @Override
@@ -158,7 +171,7 @@ public record ClusterJob(
             Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
         observer.accept(fleet);
         var own = new Review(
-                Topic.OPERATION, plan -> warning.apply(fleet).stream().toList());
+                Topic.OPERATION, plan -> warning(fleet).stream().toList());
         return Reviews.of(new Draft(recipe, fleet, steps, ops), own, refused);
     }
 
@@ -196,6 +209,11 @@ public record ClusterJob(
     @Override
     public Optional<Failure> overtaken(Plan plan, Fleet fleet) {
         return history().overtaken(plan, fleet);
+    }
+
+    @Override
+    public Optional<Failure> otherDefinition(Plan plan, Fleet fleet, boolean hasWork) {
+        return history().otherDefinition(plan, fleet, hasWork);
     }
 
     @Override

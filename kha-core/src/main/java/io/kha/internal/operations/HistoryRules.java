@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.internal.definition.NormalForm;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.engine.Job;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
@@ -34,6 +35,7 @@ import java.util.Set;
 record HistoryRules(Recipe recipe, Inventory inventory) {
     private static final String BUILD = "build";
     private static final String APPLY = "apply";
+    private static final Set<String> WAITS = Set.of("await", "condition");
 
     /** The history begins with a definition that the hosts already had, so no plan is older for it. */
     private static final String RECORD = "record";
@@ -96,6 +98,30 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                                 + (later.ended() ? "applied" : "begun")
                                 + " by " + later.author() + " at " + later.began()),
                         "plan again with the current definition, review the difference, then apply the new plan"));
+    }
+
+    /** Earlier formats have no digest, and no digest has secrets or local files. For these, it tells that no run has done a plan's work. */
+    Optional<Failure> otherDefinition(Plan plan, Fleet fleet, boolean hasWork) {
+        var digest = PlanOrigin.of(plan).definition();
+        String why;
+        if (!digest.isEmpty() && !digest.equals(NormalForm.digest(fleet.cluster()))) {
+            why = "the plan was saved for another definition than the one that it is applied with";
+        } else if (!hasWork && neverRan(plan, fleet) && (digest.isEmpty() || !form(fleet).needs().isEmpty())) {
+            why = "none of the plan's changes is needed although it has never run, so it may be for another definition, or for other secrets or files";
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of(Refusal.of(
+                plan.cluster().name(), "plan", why, "apply it with the definition that it was made for, or plan again with this one"));
+    }
+
+    private boolean neverRan(Plan plan, Fleet fleet) {
+        return records()
+                && (plan.updatesHistory() || plan.format() < 3)
+                && plan.steps().stream().flatMap(step -> step.ops().stream()).anyMatch(op -> !WAITS.contains(op.kind()))
+                && History.of(fleet).entries().stream()
+                        .filter(run -> run.number() > plan.revision())
+                        .noneMatch(run -> run.ended() ? isRunOf(plan, run) : run.form().equals(form(fleet)));
     }
 
     /** See {@link Job#isInForce}. A saved plan does not have its definition, but the record of its run does. */

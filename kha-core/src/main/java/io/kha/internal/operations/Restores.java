@@ -11,7 +11,6 @@ import io.kha.internal.engine.Job;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreFinished;
-import io.kha.internal.recipe.restore.RestoreRecipe;
 import io.kha.internal.recipe.restore.RestoreWarnings;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Sha256;
@@ -126,16 +125,10 @@ public final class Restores implements AutoCloseable {
         }
     }
 
-    /** The restore that a plan carries out; empty if it is another plan. */
-    Optional<Restore> in(Plan plan) {
-        if (!RestoreRecipe.made(plan)) {
-            return Optional.empty();
-        }
-        var restore = Restore.in(plan, last);
-        if (restore.isEmpty()) {
-            throw new KhaException("the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(plan.cluster()));
-        }
-        return restore;
+    /** The restore that a plan names. */
+    Restore named(List<String> arguments, Cluster cluster) {
+        return Restore.named(arguments, last)
+                .orElseThrow(() -> new KhaException("the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(cluster)));
     }
 
     @Override

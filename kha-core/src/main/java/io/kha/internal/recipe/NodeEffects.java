@@ -33,7 +33,7 @@ record NodeEffects(Draft plan, PlanHosts hosts) {
         if (names.isEmpty()) {
             return List.of();
         }
-        var fleet = PlannedFleet.unchanged(plan.fleet());
+        var fleet = PlannedFleet.advisory(plan.fleet());
         var wanted = fleet.cluster().kubernetes();
         var running = VersionSkew.running(fleet).orElse(wanted);
         var nodes = ApiLists.nodes(fleet);

@@ -4,11 +4,20 @@ import io.kha.step.Fleet;
 
 /** A fleet that shows the changes of a plan's earlier steps as if they were made. */
 public interface PlannedFleet extends Fleet {
-    /** The same hosts as they are now, without those changes. */
-    Fleet unchanged();
+    /** The same hosts without those changes. Its answers bind a saved plan, like this fleet's: the plan is refused if they change. */
+    Fleet beforePlan();
 
-    /** {@link #unchanged()} of any fleet. */
-    static Fleet unchanged(Fleet fleet) {
-        return fleet instanceof PlannedFleet planned ? planned.unchanged() : fleet;
+    /**
+     * The same hosts without those changes, for answers that change by themselves or while the step is half done. They do not bind a saved
+     * plan. The operations and losses that follow from them still have to be in it.
+     */
+    Fleet advisory();
+
+    static Fleet beforePlan(Fleet fleet) {
+        return fleet instanceof PlannedFleet planned ? planned.beforePlan() : fleet;
+    }
+
+    static Fleet advisory(Fleet fleet) {
+        return fleet instanceof PlannedFleet planned ? planned.advisory() : fleet;
     }
 }

@@ -14,7 +14,6 @@ import static io.kha.internal.step.Trait.JUDGES_HOSTS;
 import static io.kha.internal.step.Trait.NEEDS_ALL_WORKERS;
 import static io.kha.internal.step.Trait.NEEDS_ONE_AUTHORITY;
 import static io.kha.internal.step.Trait.NEEDS_PRESENT_DATA;
-import static io.kha.internal.step.Trait.NEWER_THAN_FORMAT_2;
 import static io.kha.internal.step.Trait.OPENS_NODES;
 import static io.kha.internal.step.Trait.PLACES_FILES_OF_FLAGS;
 import static io.kha.internal.step.Trait.PURGES;
@@ -44,7 +43,7 @@ import java.util.stream.Stream;
 public enum StepId {
     // spotless:off
     ADDONS_BEFORE_NODES, ADDONS_INSTALLED, ADDONS_NOTED, ADDONS_OBJECTS_REMOVED(PURGES), ADDONS_POD_SECURITY,
-    ADDONS_FIELDS_NOTED(NEEDS_PRESENT_DATA, NEWER_THAN_FORMAT_2),
+    ADDONS_FIELDS_NOTED(NEEDS_PRESENT_DATA),
     ADOPT_KUBE_PROXY, ADOPT_NODE,
     BACKUP_SNAPSHOT,
     BINARIES_ADDONS(DROPS_WAITS), BINARIES_CERTIFICATES(DROPS_WAITS), BINARIES_CONTROL_PLANE(DROPS_WAITS),

@@ -34,8 +34,6 @@ public enum Trait {
     NEEDS_ONE_AUTHORITY,
     /** Plans by what etcd holds now, so a restore leaves it to the next plan. */
     NEEDS_PRESENT_DATA,
-    /** Only informs later plans, so saved plans of the formats 1 and 2, which cannot show it, go on without it. */
-    NEWER_THAN_FORMAT_2,
     /** Stops waiting for a step that a user leaves out, as a {@link MaintenanceStep} does. */
     DROPS_WAITS,
     /** Can let nodes that exist take pods which they do not take now. */

@@ -23,6 +23,8 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Placement;
@@ -31,9 +33,11 @@ import io.kha.testing.Program;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -132,6 +136,8 @@ class SavedPlanTest {
             value = {"x, -", "z, the saved plan comes from an earlier version of kha"})
     void oneOfAnEarlierKhaIsAppliedWhereTheSameIsDone(String text, String refusal) {
         var json = saved(CURIOUS)
+                .replace("\"format\" : 4", "\"format\" : 3")
+                .replaceFirst("\"origin\" : \\{[^}]*},", "")
                 .replaceAll("\"seen\" : \"[^\"]*\"", "\"seen\" : \"" + "0".repeat(64) + "\"")
                 .replace("write /opt/a 0644", "puts /opt/a there")
                 .replace("\"title\" : \"curious\"", "\"title\" : \"another\"");
@@ -197,6 +203,64 @@ class SavedPlanTest {
             bench.fleet.host("m1").delete(path);
         }
         assertEquals(1, apply(json, e -> {}, steps).orThrow().changes());
+    }
+
+    /** However many of its reads a step drops or adds, exactly those that it recorded count. */
+    @Test
+    void theRecordedReadsBindAStep_andNoOthers() {
+        var random = new Random(7);
+        var reads = IntStream.range(0, 100).mapToObj(i -> Read.text("/opt/" + i)).toList();
+        var used = new ArrayList<>(reads);
+        var step = on("m1", step("fickle", Lists.concat(reads, List.of(Read.text("/opt/a"))), (seen, fleet) -> {
+            used.subList(0, 50).forEach(seen::get);
+            return written(seen, "/opt/a", "x");
+        }));
+        for (int turn = 0; turn < 10; turn++) {
+            var json = saved(step);
+            var recorded = used.get(random.nextInt(50)).path();
+            var other = used.get(50 + random.nextInt(50)).path();
+            Collections.shuffle(used, random);
+            bench.fleet.host("m1").write(recorded, "another");
+            refused(json, "fickle", "has changed since the plan was saved, on m1", step);
+            bench.fleet.host("m1").delete(recorded);
+            bench.fleet.host("m1").write(other, "another");
+            assertEquals(1, apply(json, e -> {}, step).orThrow().changes());
+            List.of(other, "/opt/a").forEach(bench.fleet.host("m1")::delete);
+        }
+    }
+
+    @Test
+    void aReadBeforeThePlanBindsIt_andAnAdvisoryOneDoesNot() {
+        var step = on("m1", step("both", List.of(Read.text("/opt/a")), (seen, fleet) -> {
+            var other = fleet.cluster().host("m2");
+            PlannedFleet.beforePlan(fleet).seen(other).text("/opt/binds");
+            PlannedFleet.advisory(fleet).seen(other).text("/opt/advises");
+            return written(seen, "/opt/a", "x");
+        }));
+        var asksOther = on("m2", file("/opt/b", "y"));
+        var json = saved(step, asksOther);
+        bench.fleet.host("m2").write("/opt/binds", "another");
+        refused(json, "both", "has changed since the plan was saved, on m2", step, asksOther);
+        bench.fleet.host("m2").delete("/opt/binds");
+        bench.fleet.host("m2").write("/opt/advises", "another");
+        assertEquals(2, apply(json, e -> {}, step, asksOther).orThrow().changes());
+    }
+
+    @Test
+    void itKeepsItsDefinitionWhenItIsReadWithAnotherAndSavedAgain() {
+        var other = bench.cluster.with(c -> c.system(s -> s.modules("dm_crypt")));
+        try (var kha = bench.kha(on("m1", file("/opt/a", "x")))) {
+            var json = kha.plan(other).toJson();
+            assertEquals(json, Plan.read(bench.cluster, json).toJson());
+            refused(json, "plan", "saved for another definition", on("m1", file("/opt/a", "x")));
+        }
+    }
+
+    @Test
+    void aRefusalNamesAnotherBuildThatSavedIt() {
+        var json = saved(CURIOUS).replace(Build.current().toString(), "0.1.0 (0123abcd, 2026-01-02)");
+        answers.set(0, "two");
+        refused(json, "curious", "comes from kha 0.1.0 (0123abcd, 2026-01-02), and this is kha " + Build.current(), CURIOUS);
     }
 
     @Test
@@ -286,7 +350,7 @@ class SavedPlanTest {
     @CsvSource(delimiter = '|', textBlock = """
             no JSON at all  | the plan cannot be read (line 1)
             {}              | the text is not a saved plan
-            {"format": 4}   | the plan has format 4, but this version of kha reads formats 1 to 3
+            {"format": 5}   | the plan has format 5, but this version of kha reads formats 1 to 4
             {"format": 1}   | the plan cannot be read
             """)
     void whatIsNoPlanIsRefused(String json, String said) {
@@ -314,7 +378,7 @@ class SavedPlanTest {
         var read = Plan.read(bench.cluster, plan.withIdentity("4f2a").toJson());
         assertEquals(Optional.of("4f2a"), read.identity());
         assertEquals(Optional.of("4f2a"), read.with(List.of(), List.of(), 0).identity());
-        assertEquals(3, read.format());
+        assertEquals(4, read.format());
     }
 
     @Test
@@ -322,7 +386,7 @@ class SavedPlanTest {
         var tree = (ObjectNode) JSON.readTree(saved(CURIOUS));
         tree.put("format", 1);
         assertThrows(KhaException.class, () -> Plan.read(bench.cluster, tree.toString()));
-        tree.remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights"));
+        tree.remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights", "origin"));
         var read = Plan.read(bench.cluster, tree.toString());
         assertEquals(tree, JSON.readTree(read.toJson()));
         var copy = read.with(read.steps(), List.of(), 0);

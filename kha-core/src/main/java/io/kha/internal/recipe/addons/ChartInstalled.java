@@ -68,7 +68,7 @@ final class ChartInstalled extends NamedStep implements Destructive {
                     "the chart " + chart.name() + " is not rendered, so kha cannot tell what its upgrade deletes",
                     "plan again, with the step " + StepId.CHART_RENDERED.ofAddon(chart.name()) + " in the recipe"));
         }
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var impossible = Rendering.of(chart, Rendering.Mode.SERVER, fleet).stream()
                 .flatMap(rendering -> ChartObjects.changes(chart, rendering.objects(), now).entrySet().stream())
                 .flatMap(it -> it
@@ -160,8 +160,8 @@ final class ChartInstalled extends NamedStep implements Destructive {
                 .map(why -> "; kha cannot keep Helm from deleting what it cannot read, and " + why);
         var hooks = last.filter(one -> !one.is("deployed")).stream().flatMap(Revision::blockingHooks);
         var data = ChartState.upgraded(chart, fleet).or(() -> deployed).stream()
-                .flatMap(revision -> ChartLosses.spared(revision, PlannedFleet.unchanged(fleet)));
-        var found = deployed.stream().flatMap(revision -> revision.objectsBeforeKha(PlannedFleet.unchanged(fleet)));
+                .flatMap(revision -> ChartLosses.spared(revision, PlannedFleet.advisory(fleet)));
+        var found = deployed.stream().flatMap(revision -> revision.objectsBeforeKha(PlannedFleet.advisory(fleet)));
         var prepared = Lists.concat(Helm.objects("delete", hooks), Helm.objects("keep", data, found.toList()));
         return Decision.change(reason + unknown.orElse(""), Lists.concat(prepared, installed(seen, fleet)));
     }

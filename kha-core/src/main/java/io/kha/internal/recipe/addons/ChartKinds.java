@@ -54,7 +54,7 @@ final class ChartKinds {
         definitions
                 .filter(it -> it.path("apiVersion").asText().equals(VERSION))
                 .forEach(it -> given.put(ChartObject.of(it, ""), it));
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var live = ChartObject.live(given.keySet(), now);
         var outdated = new ArrayList<Outdated>();
         var doubtful = new LinkedHashMap<DryRun, Outdated>();
@@ -80,7 +80,7 @@ final class ChartKinds {
     }
 
     private static List<Outdated> inUpgrade(Chart chart, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         return Rendering.of(chart, Rendering.Mode.SERVER, fleet)
                 .map(it -> FleetCache.get(now, it, () -> outdated(chart, it.definitions(), now)))
                 .orElse(List.of());

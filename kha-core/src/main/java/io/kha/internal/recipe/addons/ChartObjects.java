@@ -94,7 +94,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
     static List<String> lines(Chart chart, Fleet fleet) {
         var lines = new ArrayList<String>();
         settled(chart, fleet).ifPresent(revision -> {
-            var now = PlannedFleet.unchanged(fleet);
+            var now = PlannedFleet.advisory(fleet);
             missing(revision, now).keySet().forEach(object -> lines.add(object + " is missing"));
             surplus(chart, revision, now).forEach(object -> lines.add(object + " " + SURPLUS));
             byHand(chart, revision, now)
@@ -105,7 +105,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
 
     /** A line for each object that cannot be compared, such as a claim that was made larger by hand. */
     static List<String> untold(Chart chart, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         return settled(chart, fleet)
                 .map(revision ->
                         ObjectChanges.untold(changes(chart, revision, now), Object::toString, now.seen(Fleet.API)))
@@ -127,7 +127,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
         if (lines.isEmpty()) {
             return Decision.satisfied();
         }
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var revision = settled(chart, fleet).orElseThrow();
         var given = revision.byObject();
         var ops = new ArrayList<Op>();
@@ -145,7 +145,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
 
     /** For a plan: what an upgrade may leave, in custom resources and in Secrets. The chart's step names what is lost. */
     private Decision afterHelm(Revision before, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var given = before.byObject();
         var ops = new ArrayList<Op>();
         changes(chart, before, now).forEach((object, it) -> {

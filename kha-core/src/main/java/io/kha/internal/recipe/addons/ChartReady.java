@@ -57,7 +57,7 @@ final class ChartReady extends NamedStep {
 
     /** A plan takes a list for unknown after a wait for it, though the wait for one release changes nothing in another. */
     private static List<JsonNode> workloads(Fleet fleet, String path) {
-        return ApiLists.items(PlannedFleet.unchanged(fleet), new Read.Api(path));
+        return ApiLists.items(PlannedFleet.advisory(fleet), new Read.Api(path));
     }
 
     /** The workloads of a revision that the cluster does not have. */

@@ -31,7 +31,7 @@ public final class ChartsCheck extends NamedCheck {
 
     @Override
     public List<Finding> findings(Fleet fleet) {
-        askTogether(PlannedFleet.unchanged(fleet));
+        askTogether(PlannedFleet.advisory(fleet));
         var findings = new ArrayList<Finding>();
         for (var chart : Charts.of(fleet.cluster())) {
             var about = "the chart " + chart.name() + ": ";

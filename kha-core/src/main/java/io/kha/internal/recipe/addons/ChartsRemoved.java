@@ -111,7 +111,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
      */
     static Decision asNow(Fleet fleet, Function<Fleet, Decision> decide) {
         try {
-            return decide.apply(PlannedFleet.unchanged(fleet));
+            return decide.apply(PlannedFleet.advisory(fleet));
         } catch (UnknownRead unknown) {
             if (unknown.why() == UnknownRead.Why.UNASKED) {
                 throw unknown;
@@ -176,7 +176,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                 .toList();
         var wanted = Purge.objects(fleet).stream()
                 .filter(object -> !object.kind().equals(ChartObject.DEFINITION)); // Purge refuses these
-        return ChartObject.without(all, wanted.toList(), PlannedFleet.unchanged(fleet));
+        return ChartObject.without(all, wanted.toList(), PlannedFleet.advisory(fleet));
     }
 
     /** The claims that the release's StatefulSets have made. */

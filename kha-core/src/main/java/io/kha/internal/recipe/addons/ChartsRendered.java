@@ -29,7 +29,7 @@ final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
         if (!Helm.runsOn(seen.host(), fleet)) {
             return Decision.satisfied();
         }
-        var now = inRestore ? fleet : PlannedFleet.unchanged(fleet);
+        var now = inRestore ? fleet : PlannedFleet.advisory(fleet);
         return Decision.of(
                 WHY,
                 Move.rendering(now).map(mode -> inRestore ? Rendering.Mode.TRY : mode).stream()

@@ -72,7 +72,7 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
     }
 
     private static Optional<Op> sparing(Revision last, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var going = ChartLosses.uninstalled(last, Move.all(fleet), now).keySet();
         var spared = ChartLosses.spared(last, now).collect(Collectors.toSet());
         var live = ChartObject.live(

@@ -69,7 +69,7 @@ final class FailedRevisions extends NamedStep implements MaintenanceStep {
     /** The last revision that has succeeded, which may be from before kha took the release over. */
     static Optional<Revision> deployed(List<Revision> revisions, Fleet fleet) {
         return ChartState.deployed(revisions).or(() -> Revision.last(revisions)
-                .flatMap(last -> last.beforeKha(PlannedFleet.unchanged(fleet)))
+                .flatMap(last -> last.beforeKha(PlannedFleet.advisory(fleet)))
                 .filter(foreign -> foreign.is("deployed")));
     }
 
@@ -94,7 +94,7 @@ final class FailedRevisions extends NamedStep implements MaintenanceStep {
             versions.computeIfAbsent(key, absent -> new ArrayList<>()).add(document);
             newest.put(key, object);
         }));
-        var live = ChartObject.live(newest.values(), PlannedFleet.unchanged(fleet));
+        var live = ChartObject.live(newest.values(), PlannedFleet.advisory(fleet));
         live.values()
                 .removeIf(
                         it -> since == 0 && !Helm.release(it).equals(last.get().toString()));

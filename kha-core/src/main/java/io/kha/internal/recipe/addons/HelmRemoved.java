@@ -23,7 +23,7 @@ final class HelmRemoved extends FixedReadsStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var ops = NeededOps.removed(seen, Helm.PROGRAM);
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         if (!ops.isEmpty() && ControlPlane.existing(now).isPresent()) {
             // Throws if the plan cannot know the releases, and so does not uninstall them.
             if (Revision.in(now, Revision.ALL).stream().anyMatch(revision -> revision.isKept(now))) {

@@ -82,7 +82,7 @@ record Move(ChartObject object, Chart to, boolean kept, boolean found, boolean i
 
     /** The moves that the renderings show. */
     static List<Move> all(Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var given = new LinkedHashMap<Chart, Map<ChartObject, JsonNode>>();
         for (var chart : rendering(now).isEmpty() ? List.<Chart>of() : ChartState.due(now)) {
             Rendering.of(chart, Rendering.Mode.CLIENT, fleet).ifPresent(found -> given.put(chart, found.objects()));

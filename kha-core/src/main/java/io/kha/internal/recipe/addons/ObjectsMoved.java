@@ -33,7 +33,7 @@ final class ObjectsMoved extends FixedReadsStep implements MaintenanceStep {
         if (!Helm.runsOn(seen.host(), fleet)) {
             return Decision.satisfied();
         }
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var due = ChartState.due(inRestore ? fleet : now);
         var moves = Move.all(fleet);
         var unreadable = due.stream()

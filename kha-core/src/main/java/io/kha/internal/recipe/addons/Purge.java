@@ -149,7 +149,7 @@ public final class Purge {
         var all = new ArrayList<Map.Entry<String, ChartObject>>();
         documents(cluster)
                 .forEach(each -> all.add(Map.entry(each.getKey(), ChartObject.of(each.getValue(), "default"))));
-        FoundAddons.objects(PlannedFleet.unchanged(fleet).seen(Fleet.API))
+        FoundAddons.objects(PlannedFleet.advisory(fleet).seen(Fleet.API))
                 .filter(noted -> cluster.addons().kept().contains(noted.addon()))
                 .forEach(noted -> all.add(Map.entry(noted.addon(), object(noted))));
         return all;

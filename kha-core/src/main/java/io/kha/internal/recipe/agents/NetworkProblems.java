@@ -66,7 +66,7 @@ public final class NetworkProblems {
         return charts.stream()
                 .filter(chart -> NetworkChart.of(chart).orElse(null) == NetworkChart.CILIUM && isApplied(chart))
                 .filter(chart -> !chart.takesOver()
-                        && !Known.orElse(() -> Releases.isInstalled(chart, PlannedFleet.unchanged(fleet)), false))
+                        && !Known.orElse(() -> Releases.isInstalled(chart, PlannedFleet.advisory(fleet)), false))
                 .flatMap(chart ->
                         NetworkValues.pools(NetworkChart.CILIUM, ChartValues.plain(chart, cluster)).values().stream())
                 .flatMap(pools -> pools.stream().flatMap(pool -> Ip.network(pool).stream()))

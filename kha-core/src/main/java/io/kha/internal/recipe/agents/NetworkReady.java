@@ -101,7 +101,7 @@ public final class NetworkReady extends NamedStep {
 
     /** A node that is out for repair, or that the definition does not have, may be dead, and its pod with it. */
     static Op.AwaitCondition withoutDeadNodes(Op.AwaitCondition wait, Fleet fleet) {
-        var others = new HashMap<>(ApiLists.nodes(PlannedFleet.unchanged(fleet)));
+        var others = new HashMap<>(ApiLists.nodes(PlannedFleet.advisory(fleet)));
         Where.nodes(fleet.cluster()).stream()
                 .filter(host -> !fleet.cluster().outForRepair().contains(host))
                 .forEach(host -> others.remove(host.name()));

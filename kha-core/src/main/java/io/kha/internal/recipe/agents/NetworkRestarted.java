@@ -46,7 +46,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
         if (!fleet.cluster().hosts().stream().allMatch(fleet::answers)) {
             return Decision.satisfied(); // a restart would stop at that host
         }
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var all = NetworkObjects.of(now);
         var names = all.stream().map(Item::name).toList();
         var objects = new LiveObjects(now.seen(Fleet.API));

@@ -23,7 +23,7 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps a checked snapshot with the keys on one master, before an operation changes anything. */
-public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
+public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceStep {
     /** How many snapshots a master keeps. */
     private static final int KEPT = 3;
 
@@ -66,7 +66,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements Safeguard {
     }
 
     /** Also announces what the masters' step reads of members. */
-    private record Awaited(StepId stepId, String shownAs) implements StepWithId, Safeguard {
+    private record Awaited(StepId stepId, String shownAs) implements StepWithId, MaintenanceStep {
 
         @Override
         public String title() {

@@ -66,7 +66,7 @@ public final class ServingCertificate {
 
     /** Whether a host is a node now, and has a configuration without the file. A node that the plan only makes gets the right one. */
     public static boolean isUnused(Host host, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet).seen(host);
+        var now = PlannedFleet.advisory(fleet).seen(host);
         return Roles.isNode(now) && now.get(CONFIG).exists() && !isConfigured(now);
     }
 
@@ -79,7 +79,7 @@ public final class ServingCertificate {
 
     /** Whether a master's apiserver checks the certificates of kubelets now. */
     public static boolean isChecked(Host master, Fleet fleet) {
-        return PlannedFleet.unchanged(fleet)
+        return PlannedFleet.advisory(fleet)
                 .seen(master)
                 .text(Apiservers.MANIFEST.path())
                 .contains("--" + KubeletServing.FLAG + "=");
@@ -87,7 +87,7 @@ public final class ServingCertificate {
 
     /** Whether a host is a master now, and has an apiserver that does not. */
     public static boolean isUnchecked(Host master, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet).seen(master);
+        var now = PlannedFleet.advisory(fleet).seen(master);
         return Roles.isMaster(now) && now.get(Apiservers.MANIFEST).exists() && !isChecked(master, fleet);
     }
 
@@ -123,7 +123,7 @@ public final class ServingCertificate {
 
     /** Apiservers ask a kubelet at its former address until it has reported the new one. An address that the host has lost may be another's. */
     private static List<String> inUse(Seen seen, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet).seen(seen.host());
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
         return ADDRESSES
                 .matcher(now.text(FLAGS))
                 .results()

@@ -220,9 +220,8 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
                     "remove the address from that file and restart keepalived; or, if the file has nothing else, run"
                             + " `systemctl disable --now keepalived` and remove the file");
         }
-        // A saved plan is not bound to what the unchanged fleet is asked, and a half-done step asks less.
         if (seen.host().equals(fleet.cluster().masters().get(0))
-                && VipTaken.keepsMastersOut(PlannedFleet.unchanged(fleet))) {
+                && VipTaken.keepsMastersOut(PlannedFleet.advisory(fleet))) {
             return Decision.refused("endpoint", VipTaken.byStranger(fleet.cluster()), VipTaken.REMEDY);
         }
         var ops = withPackages(

@@ -6,7 +6,7 @@ import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.ClusterIdentity;
-import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Cells;
@@ -22,7 +22,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Writes the cluster's identity into the data of a member that has had a quorum. */
-public record EtcdDataMarked(StepId stepId) implements StepWithId, Safeguard {
+public record EtcdDataMarked(StepId stepId) implements StepWithId, MaintenanceStep {
 
     @Override
     public String title() {

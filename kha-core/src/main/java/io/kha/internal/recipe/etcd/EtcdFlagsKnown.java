@@ -62,7 +62,7 @@ public final class EtcdFlagsKnown extends NamedStep {
     private static Decision program(Seen seen, Fleet fleet) {
         var path = EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd"));
         var question = EtcdQuestion.ofProgram(fleet.cluster(), List.of(path));
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         if (EtcdProgram.installsEtcd(now.seen(seen.host()), now)) {
             throw new UnknownRead(seen.host(), question.read(), UnknownRead.Why.UNSETTLED);
         }

@@ -8,8 +8,8 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.render.EtcdGuard;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Installs the {@link EtcdGuard}. It takes effect once etcd has had a quorum. */
-public final class EtcdGuarded extends NamedStep implements Safeguard {
+public final class EtcdGuarded extends NamedStep implements MaintenanceStep {
     private static final Unfinished UNFINISHED = new Unfinished("etcd-guard");
 
     public EtcdGuarded() {

@@ -46,7 +46,7 @@ public final class EtcdMovedToUnit extends NamedStep implements MaintenanceStep,
         if (!EtcdContainer.isToBecomeUnit(seen, cluster, fleet.inventory())) {
             return Decision.satisfied();
         }
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var program = EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd"));
         return EtcdVersions.refusal(seen, fleet, program, !EtcdProgram.installsEtcd(now.seen(seen.host()), now))
                 .orElseGet(() -> move(seen, fleet));

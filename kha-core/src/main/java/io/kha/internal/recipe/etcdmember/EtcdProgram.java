@@ -133,7 +133,7 @@ public final class EtcdProgram extends NamedStep {
         if (next == null || !(decision instanceof Decision.Change) || !replacesEtcd(seen, fleet)) {
             return decision;
         }
-        var now = PlannedFleet.unchanged(fleet).seen(seen.host());
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
         boolean placed = NeededOps.file(now, NextEtcdSent.PATH, "0755", next).isEmpty();
         return EtcdVersions.refusal(seen, fleet, NextEtcdSent.PATH, placed)
                 // Once it is in place, a reboot would start it with these flags.

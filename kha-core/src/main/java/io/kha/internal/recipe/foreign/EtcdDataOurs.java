@@ -42,7 +42,7 @@ public final class EtcdDataOurs extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var unasked = seen.get(EtcdAnswers.read(cluster)).exit() == CommandAnswer.NO_PROGRAM
                 || EtcdFilesPlaced.paths(cluster).stream().anyMatch(path -> !seen.file(path)
                         .equals(now.seen(seen.host()).file(path)));

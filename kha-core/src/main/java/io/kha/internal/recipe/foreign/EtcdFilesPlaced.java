@@ -78,7 +78,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
             return given(contents(given.get()), ops, seen, fleet);
         }
         if (!paths.stream().allMatch(path -> seen.file(path).exists())) {
-            var now = PlannedFleet.unchanged(fleet);
+            var now = PlannedFleet.advisory(fleet);
             var keeper = fleet.answering(cluster.masters()).stream()
                     .map(now::seen)
                     .filter(master ->
@@ -160,7 +160,6 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
         }
         ops.addAll(needed(NEW, contents, seen, cluster));
         ops.add(EtcdAnswers.await("etcd accepts the definition's credentials", cluster, NEW));
-        // Asks all masters each time, or a saved plan that is half done would seem to rest on other answers.
         var down = Apiservers.existing(fleet).stream()
                 .filter(master ->
                         !fleet.seen(master).get(EtcdAnswers.read(cluster)).ok())

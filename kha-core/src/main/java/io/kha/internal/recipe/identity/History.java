@@ -93,7 +93,7 @@ public record History(List<Entry> entries) {
 
     /** What the masters that answer have together, before any change of a plan. */
     public static History of(Fleet planned) {
-        var fleet = PlannedFleet.unchanged(planned);
+        var fleet = PlannedFleet.advisory(planned);
         return merged(keepers(fleet).stream()
                 .map(master -> bytes(fleet.seen(master)))
                 .flatMap(Optional::stream)

@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.identity;
 
 import io.kha.internal.recipe.base.NeededOps;
-import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param origin the cluster of the backup that is being restored, if any
  */
-public record HostIdentity(ClusterIdentity origin) implements Safeguard {
+public record HostIdentity(ClusterIdentity origin) implements MaintenanceStep {
     @Override
     public String id() {
         return StepId.HOST_IDENTITY.id();

@@ -33,9 +33,8 @@ public final class OtherNetworks {
 
     private OtherNetworks() {}
 
-    /** Saved plans of earlier releases have the digests of what was read, so these reads must not count. */
     private static Seen now(Host host, Fleet fleet) {
-        return PlannedFleet.unchanged(fleet).seen(host);
+        return PlannedFleet.beforePlan(fleet).seen(host);
     }
 
     /** On a host that is no node yet: what a network has left in the kernel. Only its own cluster's agent takes that over. */
@@ -145,7 +144,7 @@ public final class OtherNetworks {
     }
 
     private static List<String> ofMasters(Fleet fleet) {
-        return PlannedFleet.unchanged(fleet).answering(fleet.cluster().masters()).stream()
+        return PlannedFleet.beforePlan(fleet).answering(fleet.cluster().masters()).stream()
                 .filter(master -> now(master, fleet).get(Roles.KUBELET).exists())
                 .flatMap(master -> files(master, fleet).stream())
                 .toList();

@@ -53,7 +53,7 @@ public final class Ownership {
     /** Judges by what hosts have now: a plan's own changes must not make a host change sides. */
     public Ownership(Fleet planned) {
         this.planned = planned;
-        fleet = PlannedFleet.unchanged(planned);
+        fleet = PlannedFleet.advisory(planned);
         cluster = planned.cluster();
     }
 

@@ -152,7 +152,7 @@ public final class KubeadmInit extends NamedStep {
         }
         // A renewal in the same plan rewrites the file, but keeps its server.
         var admin =
-                PlannedFleet.unchanged(fleet).seen(seen.host()).get(Roles.ADMIN).secret();
+                PlannedFleet.advisory(fleet).seen(seen.host()).get(Roles.ADMIN).secret();
         var server = SERVER.matcher(admin == null ? "" : admin.revealText());
         var wanted = fleet.cluster().endpoint().hostPort();
         return server.find() && !server.group(1).equals(wanted) && !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen)

@@ -113,7 +113,7 @@ public record KubeadmRun(String verb, String mark) {
                 "the host is already a " + (master ? "worker" : "master") + ", but the definition makes it a "
                         + (master ? "master" : "worker"),
                 !cluster.etcdMembers().contains(seen.host())
-                                || !PlannedFleet.unchanged(fleet)
+                                || !PlannedFleet.advisory(fleet)
                                         .seen(seen.host())
                                         .file(Notes.ETCD_FORMED)
                                         .exists()

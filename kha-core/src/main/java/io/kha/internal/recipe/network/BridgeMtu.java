@@ -69,7 +69,7 @@ final class BridgeMtu {
         return fleet.cluster()
                 .network()
                 .mtu()
-                .or(() -> FleetCache.forRun(fleet, BridgeMtu.class, () -> smallest(PlannedFleet.unchanged(fleet))));
+                .or(() -> FleetCache.forRun(fleet, BridgeMtu.class, () -> smallest(PlannedFleet.advisory(fleet))));
     }
 
     /** What a plan says of a node that gets another MTU. */

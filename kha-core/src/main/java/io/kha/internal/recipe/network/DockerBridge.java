@@ -123,7 +123,7 @@ public final class DockerBridge extends FixedReadsStep {
         if (!Flanneld.isUsed(cluster)) {
             return List.of();
         }
-        var now = PlannedFleet.unchanged(fleet).seen(seen.host()); // binds no saved plan
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
         var before = now.text(BEFORE);
         var ops = DockerSettings.read(seen.text(DockerSettings.PATH))
                 .filter(settings -> settings.has("bridge", "none")

@@ -71,7 +71,7 @@ public final class ImagesPulled extends NamedStep implements MaintenanceStep {
         var cluster = fleet.cluster();
         boolean pulls = pulls(cluster) && Where.isNode(cluster, seen.host());
         boolean isNew = pulls && !seen.get(Roles.KUBELET).exists();
-        if (forUpgrade != (pulls && !isNew && Pending.upgrade(PlannedFleet.unchanged(fleet)))) {
+        if (forUpgrade != (pulls && !isNew && Pending.upgrade(PlannedFleet.advisory(fleet)))) {
             return Decision.satisfied();
         }
         var names = new ArrayList<>(isNew || forUpgrade ? needed(seen, cluster) : List.of());

@@ -8,8 +8,8 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
@@ -31,14 +31,14 @@ import java.util.stream.Stream;
  * Gives a master its role again after its node was deleted: kubeadm marks a node only when it joins. A master that has the label and no
  * taint stays so, because that is how users let masters run pods. Decides on the cluster as it is now, also in a plan.
  */
-public final class MasterRoles extends FixedReadsStep implements Safeguard {
+public final class MasterRoles extends FixedReadsStep implements MaintenanceStep {
     public MasterRoles() {
         super(StepId.NODES_ROLES, "the masters' nodes have their role", List.of(ApiLists.NODES));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet planned) {
-        var fleet = PlannedFleet.unchanged(planned);
+        var fleet = PlannedFleet.advisory(planned);
         var nodes = ApiLists.items(fleet, ApiLists.NODES);
         var marked = nodes.stream().filter(ApiLists::isMaster).toList();
         var cluster = fleet.cluster();

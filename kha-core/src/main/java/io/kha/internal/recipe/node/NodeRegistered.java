@@ -7,8 +7,8 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -23,7 +23,7 @@ import java.util.List;
  * Restarts the kubelet of a host whose node is gone, because somebody deleted it or a restore did not name the host. A kubelet registers its node only
  * when it starts.
  */
-public final class NodeRegistered extends FixedReadsStep implements Safeguard {
+public final class NodeRegistered extends FixedReadsStep implements MaintenanceStep {
     public NodeRegistered() {
         super(
                 StepId.KUBELET_REGISTERED,
@@ -34,7 +34,7 @@ public final class NodeRegistered extends FixedReadsStep implements Safeguard {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var host = seen.host();
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         if (!Roles.isNode(now.seen(host))
                 || !now.seen(host).unit(Names.KUBELET).isActive()
                 || !fleet.answers(Fleet.API)

@@ -55,7 +55,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
     /** Decides on the nodes as they are now, and adds those that the plan makes anew. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var cluster = fleet.cluster();
         var nodes = known(now);
         var used = !cluster.pools().isEmpty() || cluster.mastersRunPods();
@@ -119,7 +119,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                 fleet.cells().content(patch, content -> content));
         if (restoring
                 || (marks.areFirst() && !unseen(fleet, List::of).contains(host))
-                || losses(host, marks, PlannedFleet.unchanged(fleet)).isEmpty()) {
+                || losses(host, marks, PlannedFleet.advisory(fleet)).isEmpty()) {
             return List.of(op);
         }
         // A plan that could not see the node or its pods names no loss. It lacks this request too, so its apply stops

@@ -146,7 +146,7 @@ public final class OwnEncryption {
 
     /** Refuses to take from a running apiserver the key with which it writes. An earlier step that replaces the file has named the loss. */
     public static Optional<Decision> refusal(Seen seen, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet).seen(seen.host());
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
         var writing = lost(now, fleet.cluster()).stream()
                 .filter(Key::writes)
                 .map(key -> key.name() + " for " + key.resource())

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The recipes of resets. The ids of a plan's steps tell which made the plan, so saved resets need no format of their own. */
+/** The recipes of resets. */
 public final class ResetRecipe {
     private ResetRecipe() {}
 
@@ -52,11 +52,6 @@ public final class ResetRecipe {
                                 note.state()
                                         + ", and a host that is reset cannot join again until the rotation has ended",
                                 "end the rotation first; or take the host out of the definition after the reset, and put it back after the rotation"));
-    }
-
-    /** Whether {@link #ofCluster()} has made a plan. */
-    public static boolean isOfCluster(Plan plan) {
-        return StepId.DESTROY_CLUSTER.isAmong(plan.steps());
     }
 
     /** The hosts for which {@link #ofHosts} has made a plan; empty if it is another plan. */

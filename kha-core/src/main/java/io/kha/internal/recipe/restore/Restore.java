@@ -12,7 +12,6 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.render.EtcdArguments;
-import io.kha.internal.step.FrozenWords;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -57,6 +56,8 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                 .findFirst();
     }
 
+    private static final String SWAPS = "swaps";
+    private static final String WITH_BACKUP = "with-backup";
     private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{12}-\\d{1,12}\\b");
 
     /**
@@ -226,20 +227,33 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
         return Long.parseLong(id.substring(id.indexOf('-') + 1));
     }
 
+    /** How a plan names this restore. */
+    public List<String> arguments() {
+        return arguments(id, swaps, backup.isPresent());
+    }
+
+    private static List<String> arguments(String id, boolean swaps, boolean hasBackup) {
+        return List.of(id, swaps ? SWAPS : "swapped", hasBackup ? WITH_BACKUP : "without-backup");
+    }
+
     /**
-     * The restore that made a plan.
+     * The restore with these {@link #arguments()}; empty if it needs another backup.
      *
      * @param last the last restore whose backup was read
-     * @return empty if the plan needs another backup
      */
-    public static Optional<Restore> in(Plan plan, Optional<Restore> last) {
+    public static Optional<Restore> named(List<String> arguments, Optional<Restore> last) {
+        boolean swaps = arguments.contains(SWAPS);
+        return arguments.stream().filter(ID.asMatchPredicate()).findFirst().flatMap(id -> arguments.contains(WITH_BACKUP) || swaps && Kind.of(id) == Kind.RESTORE
+                ? last.filter(read -> read.id.regionMatches(0, id, 0, id.indexOf('-')))
+                        .map(read -> new Restore(id, read.backup, swaps))
+                : Optional.of(new Restore(id, Optional.empty(), swaps)));
+    }
+
+    /** The arguments as far as a plan's steps show them; empty if it is no restore. */
+    public static Optional<List<String>> argumentsIn(Plan plan) {
         var swaps = Stream.of(Kind.values()).anyMatch(kind -> kind.swap.isAmong(plan.steps()));
-        return plan.steps().stream().filter(StepId.RESTORE_DONE::is).findFirst().flatMap(step -> noted(step)
-                // Only a restore that is planned again after its swap has the same steps with a backup and without.
-                .flatMap(id -> Kind.of(id) == Kind.RESTORE && (swaps || FrozenWords.hasBackup(step))
-                        ? last.filter(read -> read.id.regionMatches(0, id, 0, id.indexOf('-')))
-                                .map(read -> new Restore(id, read.backup, swaps))
-                        : Optional.of(new Restore(id, Optional.empty(), swaps))));
+        var end = plan.steps().stream().filter(StepId.RESTORE_DONE::is).findFirst();
+        return end.flatMap(Restore::noted).map(id -> arguments(id, swaps, false));
     }
 
     /** The id in the note that a restore's last step writes: the diff shows it, and the operation has its digest. */
@@ -271,7 +285,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                 switch (kind()) {
                     case RESTORE ->
                         "restore " + id
-                                + backup.map(read -> FrozenWords.OF_BACKUP
+                                + backup.map(read -> " of the backup of "
                                                 + read.contents().taken().truncatedTo(ChronoUnit.SECONDS))
                                         .orElse(" has not ended");
                     case GIVE_UP -> "the last restore is given up (" + id + ")";

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.restore;
 
-import io.kha.Plan;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.StepId;
@@ -9,26 +8,13 @@ import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Whether a restore installs the add-ons. A plan that only finishes one leaves them to the next plan, so that none can keep it from ending. */
 public final class RestoreAddons {
     private RestoreAddons() {}
 
-    /** The recipe for a new plan. */
     public static Recipe recipe(Recipe recipe, Restore restore) {
         return RestoreRecipe.of(restore.swaps() ? recipe : withoutAddons(recipe), restore);
-    }
-
-    /** The recipe that has made a plan. One that goes on just after the last swap shows no swap, but has the add-ons. */
-    public static Recipe recipe(Recipe recipe, Restore restore, Plan plan) {
-        var usual = recipe(recipe, restore);
-        var ids = StepSeries.expanded(usual, plan.cluster()).placements().stream()
-                .map(placement -> placement.step().id())
-                .collect(Collectors.toSet());
-        return plan.steps().stream().allMatch(step -> ids.contains(step.id()))
-                ? usual
-                : RestoreRecipe.of(recipe, restore);
     }
 
     /** If nodes need a chart, the steps that wait for them are left out too. */

@@ -5,7 +5,6 @@ import static io.kha.step.Placement.onApi;
 
 import io.kha.Cluster;
 import io.kha.KhaException;
-import io.kha.Plan;
 import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.TimerSet;
@@ -33,11 +32,6 @@ import java.util.List;
 public final class RestoreRecipe {
 
     private RestoreRecipe() {}
-
-    /** Whether a plan is that of a restore. */
-    public static boolean made(Plan plan) {
-        return StepId.RESTORE_DONE.isAmong(plan.steps());
-    }
 
     public static Recipe of(Recipe recipe, Restore restore) {
         var ids = recipe.placements().stream().map(p -> p.step().id()).toList();

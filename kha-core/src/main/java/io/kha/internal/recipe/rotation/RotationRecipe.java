@@ -31,7 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The recipes of a rotation's stages. The ids of a plan's steps tell the stage and the keys, so saved stages need no format of their own. */
+/** The recipes of a rotation's stages. */
 public final class RotationRecipe {
     static final List<RotatedKey> ALL =
             Stream.of(Rotation.Key.values()).map(RotatedKey::new).toList();
@@ -141,15 +141,12 @@ public final class RotationRecipe {
         return all;
     }
 
-    /** The recipe that made a plan; empty if the plan is no stage of a rotation. */
-    public static Optional<Recipe> of(Plan plan) {
+    /** What the steps of a plan show; empty if the plan is no stage of a rotation. */
+    public static Optional<List<Object>> stageAndKeys(Plan plan) {
         var ids = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
-        return StepId.stage(plan.steps())
-                .map(stage -> of(
-                        stage,
-                        ALL.stream()
-                                .filter(key -> ids.contains(key.step().in(stage)))
-                                .map(RotatedKey::key)
-                                .toArray(Rotation.Key[]::new)));
+        return StepId.stage(plan.steps()).map(stage -> {
+            var keys = ALL.stream().filter(key -> ids.contains(key.step().in(stage)));
+            return Stream.<Object>concat(Stream.of(stage), keys.map(RotatedKey::key)).toList();
+        });
     }
 }

@@ -139,7 +139,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
                     "the API does not answer, so only the next plan can name the workloads",
                     ops(List.of(), later, fleet.cluster()));
         }
-        var pods = PodsListed.withCredentials(PlannedFleet.unchanged(fleet), ApiLists.PODS)
+        var pods = PodsListed.withCredentials(PlannedFleet.advisory(fleet), ApiLists.PODS)
                 .toList();
         var bare = pods.stream()
                 .filter(pod -> Workload.of(pod).isEmpty()

@@ -147,7 +147,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
                 || !DropIns.dropped(seen, fleet).isEmpty()
                 || ContainerdRestarted.hasCopy(seen)
                 || hasKeysOfDefinition(
-                        Settled.unlessPending(() -> seen.text(PATH)).orElseGet(() -> PlannedFleet.unchanged(fleet)
+                        Settled.unlessPending(() -> seen.text(PATH)).orElseGet(() -> PlannedFleet.advisory(fleet)
                                 .seen(seen.host())
                                 .text(PATH)),
                         fleet);

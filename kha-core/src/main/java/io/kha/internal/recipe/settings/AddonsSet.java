@@ -45,7 +45,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        return mayTakeKubeProxy(seen.host(), PlannedFleet.unchanged(fleet))
+        return mayTakeKubeProxy(seen.host(), PlannedFleet.advisory(fleet))
                 ? KUBE_PROXY_RUNS
                 : super.decide(seen, fleet);
     }

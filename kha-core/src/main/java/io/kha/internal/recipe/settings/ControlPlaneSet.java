@@ -114,7 +114,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
             return Optional.of("--" + KubeletServing.FLAG);
         }
         var program = Kubeadm.Component.valueOf(group.name());
-        var now = PlannedFleet.unchanged(fleet).seen(seen.host());
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
         var manifest = now.text(Apiservers.manifest("kube-" + group).path());
         if (Patches.differ(manifest, fleet.cluster(), "kube-" + group)) {
             return Optional.of("patches");

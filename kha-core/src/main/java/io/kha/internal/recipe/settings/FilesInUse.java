@@ -89,7 +89,7 @@ record FilesInUse(Seen seen, Fleet fleet) {
 
     /** The paths that a program of kubeadm is started with, as after an edit by hand. A plan does not foresee the files that kubeadm writes. */
     private Stream<String> running(Component program, String path) {
-        var now = PlannedFleet.unchanged(fleet).seen(seen.host());
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
         if (program == Component.KUBELET) {
             return OF_KUBELET.entrySet().stream()
                     .flatMap(file -> paths(now.text(file.getValue().path()))

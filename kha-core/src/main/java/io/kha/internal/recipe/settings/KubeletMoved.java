@@ -9,7 +9,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.Safeguard;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Gives the kubelet of a worker the address that the definition has now, and that of any node its second address. The API reaches the kubelet at the address in its flag. */
-public final class KubeletMoved extends FixedReadsStep implements Safeguard {
+public final class KubeletMoved extends FixedReadsStep implements MaintenanceStep {
     private static final String FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
     private static final Pattern ADDRESS = Pattern.compile("--node-ip=([^\\s\"]+)");
     private static final Unfinished UNFINISHED = new Unfinished("address");

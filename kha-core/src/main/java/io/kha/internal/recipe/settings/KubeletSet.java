@@ -73,7 +73,7 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
 
     @Override
     Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         return SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, now.seen(seen.host()), now)
                 .flatMap(flags -> KubeletState.moved(seen.host(), fleet.cluster(), name -> flags.stream()
                         .filter(flag -> flag.startsWith("--" + name + "="))

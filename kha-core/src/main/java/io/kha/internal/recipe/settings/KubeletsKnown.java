@@ -48,7 +48,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
 
     @Override
     public Decision decide(Seen seen, Fleet planned) {
-        var fleet = PlannedFleet.unchanged(planned);
+        var fleet = PlannedFleet.advisory(planned);
         var masters = Apiservers.existing(fleet);
         if (masters.indexOf(seen.host()) != 0
                 || masters.stream()
@@ -121,7 +121,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
 
     /** Has a master ask each kubelet as its apiserver is about to. A flag or a unit of somebody else's can override kha's fields. */
     static List<Op> awaitServing(Fleet planned) {
-        var fleet = PlannedFleet.unchanged(planned);
+        var fleet = PlannedFleet.advisory(planned);
         return fleet.answering(Where.nodes(fleet.cluster())).stream()
                 .filter(node -> Roles.isNode(fleet.seen(node)))
                 .<Op>map(node -> new Op.Await(

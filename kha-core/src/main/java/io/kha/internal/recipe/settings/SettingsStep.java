@@ -156,7 +156,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                 .anyMatch(group -> seen.get(Unfinished.of(group).read()).exists());
         for (var group : due) {
             ops = works || interrupted
-                    ? Unfinished.of(group).around(PlannedFleet.unchanged(fleet).seen(seen.host()), ops)
+                    ? Unfinished.of(group).around(PlannedFleet.advisory(fleet).seen(seen.host()), ops)
                     : ops;
         }
         return ops;

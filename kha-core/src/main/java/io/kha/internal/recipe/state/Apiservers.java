@@ -51,7 +51,7 @@ public final class Apiservers {
 
     /** Whether a master's control plane runs before the plan. */
     public static boolean runs(Host master, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet).seen(master);
+        var now = PlannedFleet.advisory(fleet).seen(master);
         return fleet.cluster().binaries().isPresent()
                 ? UnitProgram.CONTROL_PLANE.stream()
                         .allMatch(program -> now.unit(program.unit()).isActive())

@@ -49,7 +49,7 @@ public final class FilesInTurn {
 
     /** Those that a master has with another content before the plan. */
     public static Map<String, ConfigFile> changed(Host host, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet).seen(host);
+        var now = PlannedFleet.advisory(fleet).seen(host);
         var files = of(host, fleet.cluster());
         files.entrySet().removeIf(file -> {
             var has = now.get(DefinedFiles.read(file.getKey(), file.getValue()));
@@ -62,7 +62,7 @@ public final class FilesInTurn {
 
     /** Writes them before a restart by kubeadm, with copies for its rollback. Those of an earlier attempt have what worked last. */
     public static List<Op> around(Op restart, Seen seen, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet).seen(seen.host());
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
         var files = changed(seen.host(), fleet);
         var ops = new ArrayList<Op>();
         for (var path : files.keySet()) {

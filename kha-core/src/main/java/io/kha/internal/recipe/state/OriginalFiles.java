@@ -30,9 +30,8 @@ public final class OriginalFiles {
         return Notes.ORIGINALS + "-" + Content.of(path).sha256().substring(0, 16);
     }
 
-    /** What is read in this view binds no saved plan, so those from before the list stay valid. */
     private static Seen now(Seen seen, Fleet fleet) {
-        return PlannedFleet.unchanged(fleet).seen(seen.host());
+        return PlannedFleet.beforePlan(fleet).seen(seen.host());
     }
 
     /** Those that the host has listed before the plan. */

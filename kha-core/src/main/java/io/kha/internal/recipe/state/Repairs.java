@@ -36,7 +36,7 @@ public final class Repairs {
 
     /** A host's Node as it is now; a missing node if it has none. */
     public static JsonNode node(Host host, Fleet fleet) {
-        return ApiLists.nodes(PlannedFleet.unchanged(fleet)).getOrDefault(host.name(), MissingNode.getInstance());
+        return ApiLists.nodes(PlannedFleet.advisory(fleet)).getOrDefault(host.name(), MissingNode.getInstance());
     }
 
     /** The hosts that are out for repair, and whose nodes are not cordoned and drained yet. */
@@ -64,7 +64,7 @@ public final class Repairs {
 
     /** The hosts that are back, and whose nodes are still marked. */
     public static List<Host> ending(Fleet fleet) {
-        var nodes = ApiLists.nodes(PlannedFleet.unchanged(fleet));
+        var nodes = ApiLists.nodes(PlannedFleet.advisory(fleet));
         return fleet.answering(fleet.cluster().hosts().stream()
                 .filter(host -> nodes.getOrDefault(host.name(), MissingNode.getInstance())
                         .at("/metadata/annotations")

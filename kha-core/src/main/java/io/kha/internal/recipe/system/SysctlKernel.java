@@ -38,7 +38,7 @@ record SysctlKernel(Seen now, Cluster cluster) {
     private static final Pattern HEX = Pattern.compile("\\b0[xX](\\p{XDigit}+)\\b");
 
     static SysctlKernel of(Seen seen, Fleet fleet) {
-        return new SysctlKernel(PlannedFleet.unchanged(fleet).seen(seen.host()), fleet.cluster());
+        return new SysctlKernel(PlannedFleet.advisory(fleet).seen(seen.host()), fleet.cluster());
     }
 
     static List<Read<?>> reads(String name, Scope scope) {

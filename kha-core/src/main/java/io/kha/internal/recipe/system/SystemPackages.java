@@ -45,7 +45,7 @@ public final class SystemPackages extends NamedStep {
 
     /** Whether a plan installs one of {@link #bringing}, so that it cannot tell which modules and units the host will have. */
     static boolean arePending(Seen seen, Fleet fleet) {
-        var now = PlannedFleet.unchanged(fleet).seen(seen.host());
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
         return bringing(seen.host(), fleet.cluster()).stream()
                 .anyMatch(read -> !seen.get(read).equals(now.get(read)));
     }

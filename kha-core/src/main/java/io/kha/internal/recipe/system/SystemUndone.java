@@ -18,8 +18,7 @@ public final class SystemUndone {
     private SystemUndone() {}
 
     public static List<Op> ops(Host host, Fleet fleet) {
-        // What is read in this view does not bind a saved plan, so those from before these settings stay valid.
-        var seen = PlannedFleet.unchanged(fleet).seen(host);
+        var seen = PlannedFleet.beforePlan(fleet).seen(host);
         return Lists.concat(
                 SystemPorts.undone(seen, fleet.cluster()),
                 SystemSysctl.undone(seen, fleet.cluster()),

@@ -136,9 +136,8 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
                 : Decision.change(reason.get(), all);
     }
 
-    /** Asked in a way that binds no saved plan. */
     private boolean hasBegunBefore(Seen seen, Fleet fleet) {
-        return hasBegun(PlannedFleet.unchanged(fleet).seen(seen.host()));
+        return hasBegun(PlannedFleet.advisory(fleet).seen(seen.host()));
     }
 
     /** Lets a step move operations of its work behind the node's return. */

@@ -97,7 +97,7 @@ public final class KubeletStateRenewed extends DrainingStep {
             return Optional.of("the kubelet's state does not outlast a change of "
                     + String.join(", ", changed).replace("--" + PoolKubelet.DROP_INS, "its pool's fields"));
         }
-        var now = PlannedFleet.unchanged(fleet); // binds no saved plan, which has to go on when the master is half done
+        var now = PlannedFleet.advisory(fleet); // a saved plan has to go on when the master is half done
         var awaited = cluster.binaries().isEmpty()
                 && cluster.masters().contains(seen.host())
                 && isNode(seen, fleet)
@@ -110,7 +110,7 @@ public final class KubeletStateRenewed extends DrainingStep {
 
     private static boolean isNode(Seen seen, Fleet fleet) {
         return Where.isNode(fleet.cluster(), seen.host())
-                && Roles.isNode(PlannedFleet.unchanged(fleet).seen(seen.host()));
+                && Roles.isNode(PlannedFleet.advisory(fleet).seen(seen.host()));
     }
 
     /** The changed fields and flags for which a node has to be drained. */
@@ -173,7 +173,7 @@ public final class KubeletStateRenewed extends DrainingStep {
             return unfit.get();
         }
         if (due(seen, fleet).isEmpty()) {
-            var now = PlannedFleet.unchanged(fleet);
+            var now = PlannedFleet.advisory(fleet);
             return changed(now.seen(seen.host()), now).isEmpty()
                     ? super.decide(seen, fleet)
                     : apart(seen, "another change that starts the kubelet without a drain");

@@ -47,7 +47,7 @@ public record DrainGates(Unfinished marker) {
         return !(maintenance.beforeDrain().isEmpty()
                         && maintenance.afterReturn().isEmpty())
                 && FleetCache.forRun(fleet, DrainGates.class, () -> Known.asked(
-                                        () -> Repairs.ending(PlannedFleet.unchanged(fleet)))
+                                        () -> Repairs.ending(PlannedFleet.advisory(fleet)))
                                 .orElse(List.of()))
                         .contains(node);
     }

@@ -3,8 +3,8 @@ package io.kha.internal.recipe.workloads;
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Waits for the workloads of the last drained node, then removes the notes of {@link DrainsPaced}. It ends an apply, so that it holds up
  * nothing that the workloads may need.
  */
-public final class DrainsEnded extends FixedReadsStep implements Safeguard {
+public final class DrainsEnded extends FixedReadsStep implements MaintenanceStep {
     private final Function<Fleet, List<Host>> due;
 
     /** @param due the nodes that are still to be drained and come back */
@@ -32,7 +32,7 @@ public final class DrainsEnded extends FixedReadsStep implements Safeguard {
 
     @Override
     public Decision decide(Seen seen, Fleet planned) {
-        var fleet = PlannedFleet.unchanged(planned);
+        var fleet = PlannedFleet.advisory(planned);
         var noted = ApiLists.items(fleet, ApiLists.NODES).stream()
                 .filter(node -> !DrainsPaced.note(node).isEmpty())
                 .toList();
@@ -47,7 +47,7 @@ public final class DrainsEnded extends FixedReadsStep implements Safeguard {
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         return Decision.of(
                 "drains have not ended",
-                removals(due.apply(PlannedFleet.unchanged(fleet)).stream().map(Host::name)));
+                removals(due.apply(PlannedFleet.advisory(fleet)).stream().map(Host::name)));
     }
 
     private static List<Op> removals(Stream<String> nodes) {

@@ -8,8 +8,8 @@ import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.internal.step.Safeguard;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * nodes before the first drain, so that an apply that is run again stops at the same place. Decides on the cluster as it is now, also in a
  * plan.
  */
-public final class DrainsPaced extends FixedReadsStep implements Safeguard {
+public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep {
     public static final String CORDONED = "io.kha/cordoned";
     private static final Read.Api DAEMON_SETS = new Read.Api("/apis/apps/v1/daemonsets");
 
@@ -71,7 +71,7 @@ public final class DrainsPaced extends FixedReadsStep implements Safeguard {
 
     @Override
     public Decision decide(Seen seen, Fleet planned) {
-        var fleet = PlannedFleet.unchanged(planned);
+        var fleet = PlannedFleet.advisory(planned);
         var hosts = due.apply(fleet);
         var removed = going.apply(fleet.cluster()).stream().map(Host::name).collect(Collectors.toSet());
         if (hosts.isEmpty() && removed.isEmpty()) {
@@ -108,7 +108,7 @@ public final class DrainsPaced extends FixedReadsStep implements Safeguard {
         var later = new Content.Later("the workloads' numbers of ready pods");
         return Decision.of(
                 "nodes are to be drained",
-                due.apply(PlannedFleet.unchanged(fleet)).stream()
+                due.apply(PlannedFleet.advisory(fleet)).stream()
                         .map(host -> noting(host, later))
                         .toList());
     }

@@ -111,7 +111,7 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
     /** If only the record that a restore brings has settings, the next plan undoes them. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var now = PlannedFleet.unchanged(fleet).seen(Fleet.API);
+        var now = PlannedFleet.advisory(fleet).seen(Fleet.API);
         var config = Records.ifKnown(() -> DnsChanges.replacement(fleet.cluster(), now));
         return after(config.orElse(Optional.empty()), mostSettings(seen, fleet));
     }
@@ -120,7 +120,7 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
         var cluster = fleet.cluster();
         var wanted = DnsChanges.settings(cluster.dns()).keySet();
         var noted = Records.ifKnown(() -> noted(seen));
-        var now = Records.ifKnown(() -> noted(PlannedFleet.unchanged(fleet).seen(Fleet.API)));
+        var now = Records.ifKnown(() -> noted(PlannedFleet.advisory(fleet).seen(Fleet.API)));
         var both = union(now.orElse(Set.of()), wanted);
         if (both.isEmpty()) {
             return Decision.satisfied();

@@ -76,7 +76,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
-        var api = PlannedFleet.unchanged(fleet).seen(Fleet.API);
+        var api = PlannedFleet.advisory(fleet).seen(Fleet.API);
         var cluster = fleet.cluster();
         var installed = Installed.in(api).values();
         var wanted = marked(cluster).map(item -> item.in(api)).toList();

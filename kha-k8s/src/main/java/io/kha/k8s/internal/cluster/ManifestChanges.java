@@ -59,7 +59,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
                 due.stream()
                         .flatMap(each -> update(each).dryRun().map(DryRun::read).stream())
                         .toList(),
-                PlannedFleet.unchanged(fleet).seen(Fleet.API));
+                PlannedFleet.advisory(fleet).seen(Fleet.API));
         var refusal = due.stream()
                 .flatMap(each -> update(each).refusal(owner).stream())
                 .findFirst();
@@ -110,7 +110,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
     /** Names the fields that a step takes from objects which stay: a manifest that is cut short looks like an ordinary edit. */
     static Optional<Problem> warning(
             Reviewer.Draft plan, String step, String where, Function<Fleet, ManifestChanges> changes) {
-        var now = PlannedFleet.unchanged(plan.fleet());
+        var now = PlannedFleet.advisory(plan.fleet());
         if (!now.answers(Fleet.API)
                 || !ApiRelease.of(now.cluster()).hasServerSideApply()
                 || plan.steps().stream().noneMatch(each -> each.id().equals(step))) {
@@ -171,7 +171,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
 
     /** The most that may be done, if only the apply will know the objects. */
     List<Op> bound() {
-        var fleetNow = PlannedFleet.unchanged(fleet);
+        var fleetNow = PlannedFleet.advisory(fleet);
         var now = new ManifestChanges(all, addon, fleetNow.seen(Fleet.API), fleetNow);
         return Kinds.eachInOrder(
                 all,

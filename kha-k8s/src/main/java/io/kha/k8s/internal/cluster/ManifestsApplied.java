@@ -51,7 +51,7 @@ final class ManifestsApplied extends ApiStep implements Destructive {
     }
 
     private ManifestChanges changes(Seen seen, Fleet fleet) {
-        var api = PlannedFleet.unchanged(fleet).seen(Fleet.API);
+        var api = PlannedFleet.advisory(fleet).seen(Fleet.API);
         return new ManifestChanges(cache.of(fleet.cluster()).in(addon.name(), api), true, seen, fleet);
     }
 
@@ -69,7 +69,7 @@ final class ManifestsApplied extends ApiStep implements Destructive {
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var objects = cache.of(fleet.cluster());
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var api = now.seen(Fleet.API);
         var known = Records.ifKnown(() -> decideOnAnswers(api, now)).orElse(null) instanceof Decision.Change change
                 ? "; so far, " + change.reason()

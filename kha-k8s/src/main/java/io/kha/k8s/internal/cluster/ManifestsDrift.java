@@ -72,7 +72,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
     }
 
     private static Seen now(Fleet fleet) {
-        return PlannedFleet.unchanged(fleet).seen(Fleet.API);
+        return PlannedFleet.advisory(fleet).seen(Fleet.API);
     }
 
     @Override

@@ -248,7 +248,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
     /** Nothing is deleted that a plan cannot name now. What a restore brings back is left to the next plan. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         return Records.ifKnown(() -> decideOnAnswers(now.seen(Fleet.API), now)).orElse(Decision.satisfied());
     }
 

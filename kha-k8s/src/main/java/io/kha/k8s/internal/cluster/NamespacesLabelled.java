@@ -146,7 +146,7 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
     /** What a restore brings back is taken back by the next plan. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var now = PlannedFleet.unchanged(fleet);
+        var now = PlannedFleet.advisory(fleet);
         var wanted = wanted(fleet.cluster());
         var known =
                 Records.ifKnown(() -> decideOnAnswers(now.seen(Fleet.API), now)).orElse(Decision.satisfied());

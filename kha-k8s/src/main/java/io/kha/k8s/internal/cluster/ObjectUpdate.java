@@ -38,7 +38,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
 
     /** For dry runs, whose answers bind no saved plan. */
     private Seen now() {
-        return PlannedFleet.unchanged(fleet).seen(Fleet.API);
+        return PlannedFleet.advisory(fleet).seen(Fleet.API);
     }
 
     private boolean changes() {
