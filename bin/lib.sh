@@ -4,6 +4,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 lab=$root/kha-examples/lab/lab
 cache=${KHA_LAB_CACHE:-$HOME/.cache/kha-lab}
 short_run=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1) # for a JVM that ends before optimizing would pay
+no_commit=-Dkha.commit=unknown # for builds that tests use: a new commit in kha-core's jar would have the other modules compiled again
 more_releases="install micromamba, with which the lab takes releases from conda-forge, or give it a release's programs: $lab programs FOLDER"
 
 say() { printf '\n== %s\n' "$*"; }
@@ -57,7 +58,7 @@ build() { # [tests]
   [ -z "${1:-}" ] || kinds=(main tests) skip=-DskipTests
   if changed "${kinds[-1]}"; then
     build_begins
-    quietly "building kha" "$root/target/build.log" mvn -B -f "$root/pom.xml" "$skip" -Dkha.jar.skip package
+    quietly "building kha" "$root/target/build.log" mvn -B -f "$root/pom.xml" "$skip" "$no_commit" -Dkha.jar.skip package
     build_ended "${kinds[@]}"
   fi
   classpath=$root/kha-examples/target/classes:$(cat "$root/kha-examples/target/classpath")

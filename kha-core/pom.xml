@@ -48,6 +48,32 @@
 
   <build>
     <plugins>
+      <!-- Writes the resource that Build reads. The first value that kha.commit gets stays: -Dkha.commit, git archive's, or git's. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
+        <executions><execution><id>commit</id><phase>process-resources</phase><goals><goal>run</goal></goals></execution></executions>
+        <configuration>
+          <target xmlns:unless="ant:unless">
+            <property file="commit.properties"/>
+            <condition property="kha.commit" value="${archived}"><matches string="${archived}" pattern="^[0-9a-f]"/></condition>
+            <!-- With git-dir, git does not take a repository that only lies around these sources. -->
+            <exec unless:set="kha.commit" executable="git" dir=".." failifexecutionfails="false" logError="true" outputproperty="kha.head">
+              <arg line="--git-dir=.git log -1 --no-show-signature '--format=%H %ct'"/>
+            </exec>
+            <exec unless:set="kha.commit" executable="git" dir=".." failifexecutionfails="false" logError="true" outputproperty="kha.edits">
+              <arg line="--git-dir=.git --no-optional-locks status --porcelain -unormal -- *pom.xml kha-*/src/main/*"/>
+            </exec>
+            <condition property="kha.commit" value="unknown"><not><matches string="${kha.head}" pattern="^[0-9a-f]"/></not></condition>
+            <condition property="kha.commit" value="${kha.head}" else="${kha.head}+"><equals arg1="${kha.edits}" arg2=""/></condition>
+            <echo file="${project.build.directory}/build.txt" message="${project.version} ${kha.commit}"/>
+            <!-- Only if it differs: a new jar would have the other modules compiled again. -->
+            <property name="kha.folder" value="${project.build.outputDirectory}/io/kha/internal/util"/>
+            <copy todir="${kha.folder}" overwrite="true">
+              <fileset file="${project.build.directory}/build.txt"><different targetdir="${kha.folder}"/></fileset>
+            </copy>
+          </target>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <!-- JUnit makes an extension of the fixtures by reflection. -->

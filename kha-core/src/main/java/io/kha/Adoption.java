@@ -67,7 +67,7 @@ final class Adoption {
 
     private static String needs(Revision revision) {
         return revision.needs().isEmpty()
-                ? "kha " + Shown.visible(revision.khaVersion())
+                ? "kha " + Shown.visible(revision.khaBuild())
                 : revision.needs().entrySet().stream()
                         .map(need -> Shown.visible(need.getValue() + " (" + need.getKey() + ")"))
                         .collect(Collectors.joining(", "));

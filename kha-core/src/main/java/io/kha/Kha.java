@@ -17,6 +17,7 @@ import io.kha.internal.operations.Verification;
 import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.StandardChecks;
 import io.kha.internal.recipe.node.PoolsCheck;
+import io.kha.internal.util.Build;
 import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -89,6 +90,11 @@ public final class Kha implements AutoCloseable {
         var builder = new Builder();
         options.accept(builder);
         return new Kha(Objects.requireNonNull(transport, "transport"), builder);
+    }
+
+    /** This kha's version, with its commit and that commit's date if the build knew them. The text is for people. */
+    public static String version() {
+        return Build.current().toString();
     }
 
     /** Options of a {@link Kha}. Not thread-safe. */

@@ -39,6 +39,11 @@ public final class Revision {
         return entry.kha();
     }
 
+    /** The same as {@link Kha#version()} shows it: with the commit and its date, if they were recorded. */
+    public String khaBuild() {
+        return entry.build().toString();
+    }
+
     /** What the apply was: {@code build}, {@code apply}, {@code restore}, {@code undo-restore}, or {@code record} if it only began the history. Later versions may have others. */
     public String operation() {
         return entry.operation();
@@ -76,6 +81,6 @@ public final class Revision {
     @Override
     public String toString() {
         return Shown.visible(number() + "  " + time() + "  " + operation() + (ended() ? "" : " (not ended)") + " by "
-                + author() + ", kha " + khaVersion());
+                + author() + ", kha " + khaBuild());
     }
 }

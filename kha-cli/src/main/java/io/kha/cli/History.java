@@ -112,6 +112,7 @@ final class History extends HostsCommand {
                 "time", it.time().toString(),
                 "author", it.author(),
                 "khaVersion", it.khaVersion(),
+                "khaBuild", it.khaBuild(),
                 "operation", it.operation(),
                 "ended", it.ended(),
                 "definition", it.definition(),

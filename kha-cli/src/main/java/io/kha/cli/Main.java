@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.transport.TransportException;
 import java.io.BufferedReader;
@@ -13,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -99,10 +99,7 @@ public final class Main {
                 .usageMessage()
                 .description("Prints the script that completes commands in bash and zsh.")
                 .footer("%nExample:", "  source <(kha completion)");
-        line.getCommandSpec()
-                .version("kha "
-                        + Objects.requireNonNullElse(
-                                Main.class.getPackage().getImplementationVersion(), "from its sources"));
+        line.getCommandSpec().version("kha " + Kha.version());
         line.getSubcommands().values().forEach(command -> command.getCommandSpec()
                 .version(line.getCommandSpec().version()));
         return line.setOut(new PrintWriter(terminal.out(), true, Charset.defaultCharset()))

@@ -165,8 +165,7 @@ public record ClusterJob(
     @Override
     public List<Highlight> highlights(
             Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
-        return Highlights.of(
-                new Draft(recipe, fleet, steps, ops), history().records(), HistoryRules.version(), refused);
+        return Highlights.of(new Draft(recipe, fleet, steps, ops), history().records(), refused);
     }
 
     /** A reset is meant for its hosts, which would otherwise keep the cluster's keys. */

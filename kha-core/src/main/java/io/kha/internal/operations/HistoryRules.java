@@ -15,19 +15,17 @@ import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.Refusal;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Build;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 
 /** What a job has to do with the cluster's history. */
@@ -152,11 +150,14 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                         .noneMatch(master -> Known.orElse(() -> Roles.isNode(fleet.seen(master)), true)));
         var operation = Restore.by(recipe).map(Restore::operation).orElse(builds ? BUILD : APPLY);
         var form = form(fleet);
+        var build = Build.current();
         var entry = new History.Entry(
                 history.newest().map(History.Entry::number).orElse(0) + 1,
                 fleet.now().truncatedTo(ChronoUnit.SECONDS).toString(),
                 origin.author(),
-                version(),
+                build.version(),
+                build.commit(),
+                build.committed(),
                 !changes && history.newest().isEmpty() ? RECORD : operation,
                 false,
                 form.yaml(),
@@ -165,19 +166,6 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 digest(origin.plan()),
                 absent.stream().sorted().toList());
         return Optional.of((now, ended) -> writes(history.with(ended ? entry.withEnd() : entry), now));
-    }
-
-    /** The manifest would tell the version of a program that has packed kha into its own jar. */
-    static String version() {
-        var properties = new Properties();
-        try (var in = Plan.class.getResourceAsStream("/META-INF/maven/io.kha/kha-core/pom.properties")) {
-            if (in != null) {
-                properties.load(in);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return properties.getProperty("version", "from its sources");
     }
 
     private static Map<Host, Op.WriteFile> writes(History history, Fleet fleet) {

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.time.Instant;
@@ -26,19 +27,18 @@ public final class Highlights {
      * The highlights of a plan. One that is refused has only edits, which may be its cause.
      *
      * @param applies whether the plan's recipe applies the definition
-     * @param version that of this kha
      */
-    public static List<Highlight> of(Draft plan, boolean applies, String version, boolean refused) {
+    public static List<Highlight> of(Draft plan, boolean applies, boolean refused) {
         if (plan.steps().isEmpty() && !refused) {
             return List.of();
         }
         var hosts = new PlanHosts(plan.fleet());
         var purpose = Purpose.of(plan.fleet().cluster(), plan.steps(), hosts, applies);
-        var changes = applies && purpose.isEmpty() ? changes(plan, hosts, version, refused) : List.<Highlight>of();
+        var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : List.<Highlight>of();
         return refused ? changes : Lists.concat(purpose, changes, Effects.of(plan, hosts));
     }
 
-    private static List<Highlight> changes(Draft plan, PlanHosts hosts, String version, boolean refused) {
+    private static List<Highlight> changes(Draft plan, PlanHosts hosts, boolean refused) {
         var history = History.of(plan.fleet());
         var drift = new Drift(
                 plan, hosts, history.applied().map(History.Entry::absent).orElse(List.of()));
@@ -70,9 +70,9 @@ public final class Highlights {
         }
         if (!unfinished.isEmpty()) {
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
-        } else if (!last.kha().equals(version)) {
+        } else if (!last.build().equals(Build.current())) {
             all.add(said(
-                    "kha", "that revision was applied by kha " + last.kha() + "; this version may want other files"));
+                    "kha", "that revision was applied by kha " + last.build() + "; this version may want other files"));
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
         } else {
             all.addAll(edits.isEmpty() ? drift.withoutEdits() : drift.beside(edits));

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.agents.NetworkProblems;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.internal.recipe.host.ClosedPorts;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.node.NoWorkers;
 import io.kha.internal.recipe.node.PulledImages;
 import io.kha.internal.recipe.node.VersionSkew;
@@ -23,6 +24,7 @@ import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Reviewer.Review;
 import io.kha.internal.step.Reviewer.Topic;
+import io.kha.internal.util.Build;
 import io.kha.step.Placement;
 import io.kha.step.Step;
 import java.util.ArrayList;
@@ -35,6 +37,7 @@ import java.util.stream.Collectors;
 public final class Reviews {
     /** These belong to no step: they use what any step has read, also in resets, rotations and users' recipes. */
     private static final List<Review> OF_EVERY_PLAN = List.of(
+            new Review(Topic.NEWER_KHA, plan -> History.of(plan.fleet()).warnings(Build.current())),
             new Review(Topic.FILES_TO_SEND, plan -> NeededFiles.problems(plan.fleet(), plan.steps(), plan.ops())),
             new Review(Topic.REPAIR, RepairReview::problems),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),

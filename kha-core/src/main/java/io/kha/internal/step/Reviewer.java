@@ -27,6 +27,7 @@ public interface Reviewer {
 
     /** In the order in which a plan lists its problems. */
     enum Topic {
+        NEWER_KHA,
         FILES_TO_SEND,
         ROTATION,
         REPAIR,

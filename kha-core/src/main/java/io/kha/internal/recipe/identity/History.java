@@ -5,11 +5,13 @@ import static io.kha.internal.util.JsonTrees.JSON;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -55,6 +57,7 @@ public record History(List<Entry> entries) {
      *
      * @param began as {@link Instant#toString} has it
      * @param kha the release that has applied it
+     * @param commit see {@link Build}, as for {@code committed}
      * @param operation {@code build}, {@code apply}, {@code restore}, {@code undo-restore} or {@code record}
      * @param ended false while the run goes on, and for ever if it has failed
      * @param plan a digest by which a saved plan knows its own runs
@@ -66,6 +69,8 @@ public record History(List<Entry> entries) {
             String began,
             String author,
             String kha,
+            String commit,
+            String committed,
             String operation,
             boolean ended,
             String definition,
@@ -78,8 +83,14 @@ public record History(List<Entry> entries) {
             List.of(author, kha, operation, definition).forEach(Objects::requireNonNull);
             contents = new TreeMap<>(contents);
             needs = new TreeMap<>(needs);
+            commit = Objects.requireNonNullElse(commit, "");
+            committed = Objects.requireNonNullElse(committed, "");
             plan = Objects.requireNonNullElse(plan, "");
             absent = List.copyOf(Objects.requireNonNullElse(absent, List.of()));
+        }
+
+        public Build build() {
+            return new Build(kha, commit, committed);
         }
 
         public NormalForm form() {
@@ -87,7 +98,7 @@ public record History(List<Entry> entries) {
         }
 
         public Entry withEnd() {
-            return new Entry(number, began, author, kha, operation, true, definition, contents, needs, plan, absent);
+            return new Entry(number, began, author, kha, commit, committed, operation, true, definition, contents, needs, plan, absent);
         }
     }
 
@@ -100,6 +111,18 @@ public record History(List<Entry> entries) {
                 .distinct()
                 .map(History::unpacked)
                 .toList());
+    }
+
+    /** Warns if a newer kha has applied last, whose work this one may undo. */
+    public List<Problem> warnings(Build running) {
+        return newest().stream()
+                .filter(last -> last.build().isNewerThan(running))
+                .map(last -> Problem.warning(
+                        "history",
+                        "revision " + last.number() + " was applied by kha " + last.build()
+                                + ", which is newer than this kha " + running,
+                        "use that kha or a later one: an older one may roll back its files and settings"))
+                .toList();
     }
 
     /** What several masters of one cluster have together. */

@@ -4,11 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Secret;
+import io.kha.internal.util.Build;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 class HistoryFileTest {
@@ -22,6 +27,8 @@ class HistoryFileTest {
                 "2026-01-01T00:00:00Z",
                 "ada",
                 "1.0",
+                "bbbbbbbb",
+                "2025-12-24T10:00:00Z",
                 "apply",
                 ended,
                 HexFormat.of().formatHex(definition),
@@ -29,6 +36,31 @@ class HistoryFileTest {
                 Map.of(),
                 "",
                 List.of());
+    }
+
+    @Test
+    void onlyAnOlderBuildIsWarned() {
+        var history = History.unpacked(History.NONE.with(entry(1, false, 1)).packed());
+        assertEquals(
+                "revision 1 was applied by kha 1.0 (bbbbbbbb, 2025-12-24), which is newer than this kha 1.0 (cccccccc, 2025-12-23)",
+                history.warnings(new Build("1.0", "cccccccc", "2025-12-23T11:00:00Z"))
+                        .get(0)
+                        .what());
+        assertEquals(List.of(), history.warnings(entry(1, true, 1).build()));
+        assertEquals(List.of(), history.warnings(new Build("1.0", "aaaaaaaa", "2025-12-24T10:00:01Z")));
+    }
+
+    @Test
+    void anEntryOfAnEarlierReleaseHasOnlyAVersion() throws IOException {
+        var file = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(file)) {
+            var json = """
+                    [{"number": 1, "began": "2026-01-01T00:00:00Z", "author": "ada", "kha": "1.0", "operation": "build",
+                      "ended": true, "definition": "", "contents": {}, "needs": {}, "plan": "", "absent": []}]""";
+            out.write(json.getBytes(StandardCharsets.UTF_8));
+        }
+        var history = History.unpacked(Secret.of(file.toByteArray()));
+        assertEquals(new Build("1.0", "", ""), history.applied().orElseThrow().build());
     }
 
     @Test
