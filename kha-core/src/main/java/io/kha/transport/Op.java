@@ -1,7 +1,6 @@
 package io.kha.transport;
 
 import io.kha.internal.model.CommandText;
-import io.kha.internal.util.Annotated;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -214,7 +213,8 @@ public sealed interface Op {
      *     same id again joins a program that is still running and does not start a second one. The host keeps the intent, output and
      *     result, even after a reboot; read them with {@link Read.Run}
      * @param limit the time after which the program is stopped
-     * @param makes the answers that reads will have afterwards: a value, or {@link Unsettled} if only the execution will tell
+     * @param makes the answers that reads will have afterwards: a value, or {@link Unsettled} if only the execution will tell. kha's
+     *     own commands also have entries for the engine here, so pass all of them on in a copy
      * @param joins whether the run was seen running. If the same command has ended meanwhile, its result is used, and the command does not
      *     start again
      * @param whole the arguments of the command of which this one does a part. A plan that shows the whole command also covers this one,
@@ -230,7 +230,7 @@ public sealed interface Op {
             List<String> whole)
             implements Op {
         public Exec {
-            argv = Annotated.copyOf(argv);
+            argv = List.copyOf(argv);
             whole = List.copyOf(whole);
             makes = Map.copyOf(makes);
             if (joins && run == null) {
@@ -307,7 +307,7 @@ public sealed interface Op {
      */
     record Await(String what, List<String> condition, Duration deadline, Duration interval) implements Op {
         public Await {
-            condition = Annotated.copyOf(condition);
+            condition = List.copyOf(condition);
         }
 
         @Override

@@ -85,7 +85,7 @@ record GateTries(
             this.node = node;
             this.wait = wait;
             this.passed = passed;
-            this.call = GateCall.of(wait).orElseThrow();
+            this.call = GateCall.of(wait, cluster).orElseThrow();
             this.subject = call.node().orElse(node.host());
             this.job = Optional.of(call.gate())
                     .filter(gate -> gate.kind() == Gate.Kind.JOB)

@@ -60,10 +60,10 @@ final class NodeTurns {
         }
         var left = ops.stream()
                 .dropWhile(
-                        op -> isGate(op) && passed.getOrDefault(node, Set.of()).contains(op))
+                        op -> GateCall.is(op) && passed.getOrDefault(node, Set.of()).contains(op))
                 .toList();
         var next = begins && !inherited.isEmpty() ? inherited.get(0) : new Turn(node, left.get(0));
-        if (isGate(next.op())) {
+        if (GateCall.is(next.op())) {
             if (first) {
                 await(next, node.host());
             }
@@ -71,11 +71,7 @@ final class NodeTurns {
         }
         begun.add(node);
         passed.remove(node); // a gate that was inherited has to pass again after this drain
-        return left.stream().takeWhile(op -> !isGate(op)).toList();
-    }
-
-    static boolean isGate(Op op) {
-        return GateCall.of(op).isPresent();
+        return left.stream().takeWhile(op -> !GateCall.is(op)).toList();
     }
 
     private void await(Turn turn, Host host) {

@@ -2,7 +2,9 @@ package io.kha.internal.engine;
 
 import io.kha.ContainerRuntime;
 import io.kha.Host;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.render.DigestDropIn;
+import io.kha.internal.step.CommandNote;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Content;
@@ -86,7 +88,7 @@ final class Overlay {
             e.makes().forEach((read, answer) -> {
                 if (read instanceof Read.Api api) {
                     lists.add(api.path());
-                } else {
+                } else if (!(answer instanceof CommandNote)) {
                     map.put(read, answer);
                 }
             });
@@ -94,7 +96,7 @@ final class Overlay {
                 map.put(new Read.Run(e.run()), new RunState(RunState.Status.DONE, "", 0, ""));
             }
         } else if (op instanceof Op.Await a) {
-            var condition = a.condition().toArray(String[]::new);
+            var condition = Awaiting.command(a).toArray(String[]::new);
             map.put(Read.command(condition), new CommandAnswer(0, "", ""));
             map.put(Read.passing(condition), new CommandAnswer(0, "", ""));
         } else if (op instanceof Op.AwaitCondition a) {

@@ -20,7 +20,7 @@ final class PlacementCheck {
     static Optional<Problem> in(Graph.Node node, List<Op> ops) {
         boolean api = node.host().equals(Fleet.API);
         return ops.stream()
-                .filter(op -> GateCall.of(op).flatMap(GateCall::node).isEmpty()) // the engine runs it for that node
+                .filter(op -> !GateCall.namesNode(op)) // the engine runs it for that node
                 .filter(op -> api != (op instanceof Op.Api || op instanceof Op.AwaitCondition))
                 .findFirst()
                 .map(op -> Problem.error(

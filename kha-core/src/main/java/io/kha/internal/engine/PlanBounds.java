@@ -4,6 +4,8 @@ import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.CommandNote;
+import io.kha.internal.step.GateCall;
 import io.kha.internal.step.SecondTry;
 import io.kha.transport.Op;
 import java.util.ArrayList;
@@ -36,7 +38,7 @@ final class PlanBounds {
     /** The first of these operations that the plan does not show; empty if it shows all of them. */
     Optional<String> beyond(String step, String host, List<Op> ops) {
         var changing =
-                ops.stream().filter(op -> op.changes() || NodeTurns.isGate(op)).toList();
+                ops.stream().filter(op -> op.changes() || GateCall.is(op)).toList();
         if (changing.isEmpty()) {
             return Optional.empty();
         }
@@ -71,7 +73,7 @@ final class PlanBounds {
         if (op instanceof Op.Exec exec && !exec.whole().equals(exec.argv())) {
             forms.add(PlannedOps.of(largerPart(exec, shown)));
         }
-        SecondTry.of(op).map(PlannedOps::of).ifPresent(forms::add);
+        CommandNote.of(op, SecondTry.class).ifPresent(it -> forms.add(PlannedOps.of(it.first())));
         return forms;
     }
 

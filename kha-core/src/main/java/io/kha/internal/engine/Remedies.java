@@ -6,13 +6,12 @@ import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Advice;
-import io.kha.internal.util.Annotated;
+import io.kha.internal.step.CommandNote;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -108,8 +107,7 @@ public final class Remedies {
         if (result.exit() == 137) {
             return "the command was stopped after " + op.timeout().toSeconds() + " s, and " + unknown;
         }
-        var words = wording == Wording.COMMAND && op instanceof Op.Exec exec ? exec.argv() : List.of();
-        var advice = Annotated.note(words, Advice.class).orElse(output -> "");
-        return said.isBlank() || GAVE_UP.matcher(said).find() ? unknown : SHOWN + advice.after(said);
+        var advice = CommandNote.of(op, Advice.class).flatMap(it -> it.after(said, wording));
+        return said.isBlank() || GAVE_UP.matcher(said).find() ? unknown : SHOWN + advice.orElse("");
     }
 }

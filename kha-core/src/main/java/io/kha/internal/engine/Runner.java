@@ -4,6 +4,7 @@ import io.kha.Cancellation;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.internal.step.GateCall;
 import io.kha.internal.step.StepSeries;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
@@ -211,7 +212,7 @@ final class Runner {
                 if (allowed.isEmpty()) {
                     break;
                 }
-                gated = c.ops().stream().anyMatch(NodeTurns::isGate);
+                gated = c.ops().stream().anyMatch(GateCall::is);
                 allowed.forEach(op -> {
                     failure.learn(op);
                     overlay.lay(host, op);

@@ -1,29 +1,31 @@
 package io.kha.internal.logs;
 
 import io.kha.Cluster;
-import io.kha.internal.util.Annotated;
+import io.kha.internal.step.CommandNote;
 import io.kha.internal.util.Lists;
+import io.kha.transport.Op;
 import java.util.List;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The programs that a step's command waits for. A wait must not end for a program that it does not need: a later step may mend that one.
  *
+ * @param names units and static pods, and the words of {@link #programs} for those that depend on the layout
  * @param stoppable whether a detached command may be ended once it cannot succeed
  */
-public record Awaiting(Function<Cluster, List<String>> programs, boolean stoppable) {
+public record Awaiting(List<String> names, boolean stoppable) implements CommandNote {
+    private static final String VARIABLE = "KHA_AWAITS=";
+
     public static final Awaiting NOTHING = only();
 
     /** The programs that run the pods of a node. */
-    public static final Awaiting NODE = new Awaiting(Suspects::ofNode, true);
+    public static final Awaiting NODE = only("node");
 
     /** An apiserver uses only the stacked member beside it, but any member of an external etcd. */
-    public static final Awaiting API = new Awaiting(
-            cluster -> cluster.etcd().isStacked() ? List.of("etcd", "kube-apiserver") : List.of("kube-apiserver"),
-            true);
+    public static final Awaiting API = only("etcd-if-stacked", "kube-apiserver");
 
     /** All that kubeadm starts on a master. */
-    public static final Awaiting KUBEADM = new Awaiting(cluster -> Suspects.CONTROL_PLANE, true).and(NODE);
+    public static final Awaiting KUBEADM = new Awaiting(Suspects.CONTROL_PLANE, true).and(NODE);
 
     public static final Awaiting MASTER =
             staticPods(List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler"));
@@ -32,21 +34,15 @@ public record Awaiting(Function<Cluster, List<String>> programs, boolean stoppab
 
     /** These units or static pods alone. */
     public static Awaiting only(String... programs) {
-        return new Awaiting(cluster -> List.of(programs), true);
+        return new Awaiting(List.of(programs), true);
     }
 
     /** One program, and for a pod those that run it. */
     public static Awaiting program(String name) {
-        return new Awaiting(
-                cluster -> {
-                    var inPod = cluster.binaries().isEmpty()
-                            && (name.equals("etcd")
-                                    ? cluster.etcd().isStacked()
-                                    : Suspects.CONTROL_PLANE.contains(name));
-                    return (inPod || name.equals("kubelet") ? only(name).and(NODE) : only(name))
-                            .programs.apply(cluster);
-                },
-                true);
+        if (Suspects.CONTROL_PLANE.contains(name)) {
+            return only(name, name.equals("etcd") ? "node-if-stacked" : "node-if-kubeadm");
+        }
+        return name.equals("kubelet") ? NODE : only(name);
     }
 
     /** Static pods of the control plane that are restarted, with what they need. */
@@ -59,20 +55,42 @@ public record Awaiting(Function<Cluster, List<String>> programs, boolean stoppab
     }
 
     public Awaiting and(Awaiting more) {
-        return new Awaiting(
-                cluster -> Lists.concat(programs.apply(cluster), more.programs.apply(cluster)).stream()
-                        .distinct()
-                        .toList(),
-                stoppable);
+        return new Awaiting(Lists.concat(names, more.names), stoppable);
     }
 
     /** For a command that has to go on when a program keeps failing. */
     public Awaiting toTheEnd() {
-        return new Awaiting(programs, false);
+        return new Awaiting(names, false);
     }
 
-    /** The words of a command that waits for these programs. */
+    public List<String> programs(Cluster cluster) {
+        var node = Suspects.ofNode(cluster);
+        return names.stream()
+                .<String>flatMap(name -> switch (name) {
+                    case "node" -> node.stream();
+                    case "node-if-kubeadm" -> cluster.binaries().isEmpty() ? node.stream() : Stream.empty();
+                    case "node-if-stacked" -> cluster.etcd().isStacked() ? node.stream() : Stream.empty();
+                    case "etcd-if-stacked" -> cluster.etcd().isStacked() ? Stream.of("etcd") : Stream.empty();
+                    default -> Stream.of(name);
+                })
+                .distinct()
+                .toList();
+    }
+
+    /** The condition of a wait for these programs. A wait has no place for a note, so its command names them in a variable. */
     public List<String> by(List<String> command) {
-        return new Annotated<>(command, this);
+        return Lists.concat(List.of("env", VARIABLE + String.join(",", names)), command);
+    }
+
+    /** A wait's condition without what {@link #by} has added. */
+    public static List<String> command(Op.Await wait) {
+        var words = wait.condition();
+        return words.size() > 2 && words.get(1).startsWith(VARIABLE) ? words.subList(2, words.size()) : words;
+    }
+
+    public static Awaiting of(Op op) {
+        return op instanceof Op.Await wait && !command(wait).equals(wait.condition())
+                ? only(wait.condition().get(1).substring(VARIABLE.length()).split(","))
+                : CommandNote.of(op, Awaiting.class).orElse(NOTHING);
     }
 }

@@ -5,10 +5,8 @@ import io.kha.internal.logs.Awaiting;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.render.Flannel;
-import io.kha.internal.util.Annotated;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
-import java.util.List;
 
 /** Which programs an operation waits for: those that its step has named, or for a wait on the API those that run pods. */
 public final class WaitedFor {
@@ -23,10 +21,8 @@ public final class WaitedFor {
             var network = Flannel.inPods(cluster) && needsNetwork(wait.path());
             return new Suspects(network ? Lists.with(node, "kube-flannel") : node, false);
         }
-        var command =
-                op instanceof Op.Exec exec ? exec.argv() : op instanceof Op.Await wait ? wait.condition() : List.of();
-        var named = Annotated.note(command, Awaiting.class).orElse(Awaiting.NOTHING);
-        var programs = named.programs().apply(cluster);
+        var named = Awaiting.of(op);
+        var programs = named.programs(cluster);
         return new Suspects(programs, op instanceof Op.Exec && named.stoppable() && !programs.isEmpty());
     }
 

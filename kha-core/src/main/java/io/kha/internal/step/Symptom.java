@@ -1,7 +1,7 @@
 package io.kha.internal.step;
 
 import io.kha.Finding;
-import io.kha.internal.util.Annotated;
+import java.util.AbstractList;
 import java.util.List;
 
 /**
@@ -28,13 +28,32 @@ public record Symptom(Finding finding, Sign sign, String cause) {
 
     /** The findings as a check returns them; {@link #in} gives the symptoms back. */
     public static List<Finding> findings(List<Symptom> symptoms) {
-        return new Annotated<>(symptoms.stream().map(Symptom::finding).toList(), symptoms.toArray(Symptom[]::new));
+        return new Findings(List.copyOf(symptoms));
     }
 
     public static List<Symptom> in(List<Finding> findings) {
-        return Annotated.note(findings, Symptom[].class).map(List::of).orElseGet(() -> findings.stream()
-                .map(finding -> new Symptom(finding, Sign.NONE))
-                .toList());
+        return findings instanceof Findings own
+                ? own.symptoms
+                : findings.stream().map(it -> new Symptom(it, Sign.NONE)).toList();
+    }
+
+    /** A copy of this list has all findings, but a report cannot put them down to one cause. */
+    private static final class Findings extends AbstractList<Finding> {
+        private final List<Symptom> symptoms;
+
+        Findings(List<Symptom> symptoms) {
+            this.symptoms = symptoms;
+        }
+
+        @Override
+        public Finding get(int index) {
+            return symptoms.get(index).finding();
+        }
+
+        @Override
+        public int size() {
+            return symptoms.size();
+        }
     }
 
     public boolean is(Sign other) {

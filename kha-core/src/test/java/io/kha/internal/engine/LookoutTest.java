@@ -11,11 +11,14 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Secret;
+import io.kha.Wording;
+import io.kha.fixtures.Copying;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.logs.LastErrors;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.step.Advice;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -44,8 +47,8 @@ import org.junit.jupiter.api.Test;
 /** A host on which no wait and no command succeeds, and whose logs may say why. */
 class LookoutTest implements Transport {
     private static final String AGAIN = ", then apply again; finished steps are not repeated";
-    private static final Op INIT = new Op.Exec(
-            Awaiting.KUBEADM.by(List.of("kubeadm", "init")), null, "kubeadm-init", Duration.ofMinutes(10), Map.of());
+    private static final Op INIT = Awaiting.KUBEADM.on(
+            new Op.Exec(List.of("kubeadm", "init"), null, "kubeadm-init", Duration.ofMinutes(10), Map.of()));
 
     private final Bench bench = new Bench();
     private final List<String> stopped = new ArrayList<>();
@@ -112,6 +115,22 @@ class LookoutTest implements Transport {
                 "3\n4\n5\n6\n7\nkha stopped the command: a program keeps failing\nkubelet on m1 ends again and again:\n  Error: unknown flag: --nope",
                 failure.said().strip());
         assertEquals("fix the cause shown above" + AGAIN, failure.remedy());
+    }
+
+    @Test
+    void aCopyOfAnOperationWaitsForTheSamePrograms() {
+        logs = ends("kubelet", "Error: unknown flag: --nope");
+        assertTrue(failure(Copying.copy(await("it runs", Awaiting.NODE))).said().contains("--nope"));
+        failure(Copying.copy(INIT));
+        assertEquals(List.of("kha-kubeadm-init.service"), stopped);
+    }
+
+    @Test
+    void aCopyOfACommandHasItsAdvice() {
+        var upgrade = Advice.IGNORE_PREFLIGHT.on(HostScript.of("upgrade").detached(Duration.ofMinutes(1), Map.of()));
+        var result = new OpResult(1, "", "[ERROR Mem]: too little\n[ERROR NumCPU]: too few");
+        var remedy = Remedies.of(Copying.copy(upgrade), result, Cause.NONE, Wording.COMMAND);
+        assertTrue(remedy.contains("ignorePreflight: [Mem, NumCPU]"), remedy);
     }
 
     @Test

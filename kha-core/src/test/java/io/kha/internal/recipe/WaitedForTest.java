@@ -55,8 +55,8 @@ class WaitedForTest {
         var named = new Op.Await(plain.what(), Awaiting.ETCD.by(plain.condition()), second, second);
         assertEquals(Suspects.NONE, WaitedFor.by(plain, cluster));
         assertEquals(new Suspects(List.of("etcd"), false), WaitedFor.by(named, cluster));
-        assertEquals(plain, named);
-        assertEquals(plain.toString(), named.toString());
+        assertEquals(plain.condition(), Awaiting.command(named));
+        assertEquals(plain.describe(), named.describe());
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.kha.internal.model.CommandText;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.ScriptText;
 import io.kha.internal.shell.Words;
-import io.kha.internal.util.Annotated;
+import io.kha.internal.step.CommandNote;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -28,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record HostScript(String name, List<String> arguments, String functions, Awaiting awaiting) {
     /** Tells a call of kha's script from a user's command with the same words. */
-    private record Call(String name) {}
+    private record Call(String name) implements CommandNote {}
 
     /** What users can feel of an operation that calls a script: a verb, and the programs or the release that it is about. */
     public static Optional<String> effect(Op.Exec exec) {
         var argv = exec.argv();
-        return Annotated.note(argv, Call.class)
+        return CommandNote.of(exec, Call.class)
                 .flatMap(call -> ScriptText.effect(call.name()))
                 .map(line -> CommandText.filled(line, argv.subList(3, argv.size())));
     }
@@ -41,9 +41,8 @@ public record HostScript(String name, List<String> arguments, String functions, 
     /** The first argument of each call of a script among these operations. */
     public static List<String> subjects(String name, List<Op> ops) {
         return Lists.only(Op.Exec.class, ops).stream()
-                .map(Op.Exec::argv)
-                .filter(argv -> Annotated.note(argv, Call.class).equals(Optional.of(new Call(name))))
-                .map(argv -> argv.get(3))
+                .filter(exec -> exec.makes().containsValue(new Call(name)))
+                .map(exec -> exec.argv().get(3))
                 .toList();
     }
 
@@ -111,6 +110,6 @@ public record HostScript(String name, List<String> arguments, String functions, 
     private Op.Exec exec(@Nullable String run, Duration limit, Map<Read<?>, Object> makes) {
         var text = text("\"${@:2}\"");
         var argv = Lists.concat(List.of("bash", "-s", name), arguments);
-        return new Op.Exec(new Annotated<>(awaiting.by(argv), new Call(name)), Content.of(text), run, limit, makes);
+        return new Call(name).on(awaiting.on(new Op.Exec(argv, Content.of(text), run, limit, makes)));
     }
 }

@@ -23,7 +23,6 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.AcceptedSettings;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitProgram;
@@ -41,10 +40,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The programs of kubeadm's control plane, which the kubelet runs. Each script restarts them by {@code replace_pod} of restarts.sh. */
 public record StaticPods(Cluster cluster) implements Components {
@@ -289,13 +286,7 @@ public record StaticPods(Cluster cluster) implements Components {
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
             script = script.defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)));
         }
-        var run = Advice.given(script.detached(KubeadmTimeouts.limit(cluster, 4), makes), output -> {
-            var failed = Pattern.compile("(?<=\\[ERROR )[\\w./-]+(?=])")
-                    .matcher(output)
-                    .results();
-            var checks = failed.map(MatchResult::group).distinct().collect(Collectors.joining(", "));
-            return checks.isEmpty() ? "" : ", or add to the definition " + Remedy.IGNORE_PREFLIGHT.in(cluster, checks);
-        });
+        var run = Advice.IGNORE_PREFLIGHT.on(script.detached(KubeadmTimeouts.limit(cluster, 4), makes));
         return document.map(
                         text -> List.<Op>of(NeededOps.written(KubeadmTimeouts.UPGRADE, "0600", Content.of(text)), run))
                 .orElse(List.of(run));

@@ -8,7 +8,6 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Advice;
 import io.kha.step.Decision;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** What is known of an etcd that has reached its quota. */
 public final class FullEtcd {
@@ -103,10 +101,7 @@ public final class FullEtcd {
         var op = HostScript.of("etcd-space", arguments)
                 .defining("etcdctl", EtcdMember.of(host, fleet).local())
                 .attached(Duration.ofHours(1), Map.of());
-        return Advice.given(op, output -> {
-            var larger = Pattern.compile(QUOTA + "=(\\d+)").matcher(output);
-            return larger.find() ? " (" + Remedy.ETCD_FLAG.in(fleet, "", QUOTA, larger.group(1)) + ")" : "";
-        });
+        return Advice.LARGER_QUOTA.on(op);
     }
 
     /** Refuses an adoption, whose first write to the API comes before this chapter. */

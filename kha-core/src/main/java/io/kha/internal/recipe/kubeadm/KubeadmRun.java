@@ -179,11 +179,11 @@ public record KubeadmRun(String verb, String mark) {
                 ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.START_NO_WAIT));
             }
             var first = exec(seen.host(), cluster, argv(cluster, options, false, false));
-            var again = new SecondTry(first).by(exec(seen.host(), cluster, argv(cluster, options, true, false)));
+            var again = new SecondTry(first).on(exec(seen.host(), cluster, argv(cluster, options, true, false)));
             // A node that has its certificate does not get a second one: kubeadm would refuse its name. A kubelet that
             // boots in the middle of a join fetches it by itself, maybe between plan and apply.
             var joined = new SecondTry(first)
-                    .by(exec(seen.host(), cluster, argv(cluster, options, true, true)))
+                    .on(exec(seen.host(), cluster, argv(cluster, options, true, true)))
                     .partOf(again);
             // A restore gives the first master etcd's data before kubeadm runs.
             var restored = verb.equals("init")
@@ -269,6 +269,6 @@ public record KubeadmRun(String verb, String mark) {
                         .with(argv)
                         .restarting(host, cluster)
                         .detached(limit, makes)
-                : new Op.Exec(Awaiting.KUBEADM.by(argv), null, id(), limit, makes);
+                : Awaiting.KUBEADM.on(new Op.Exec(argv, null, id(), limit, makes));
     }
 }

@@ -86,7 +86,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                 ops.addAll(0, DrainGates.before(cluster));
             }
         }
-        return DrainGates.decision("the kubelet is on", ops);
+        return DrainGates.decision("the kubelet is on", ops, cluster);
     }
 
     /** Whether the node is drained. Otherwise its pods are deleted with the node. */

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.EvictingStep;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.GateCall;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -49,7 +50,7 @@ public final class RepairDrained extends FixedReadsStep implements EvictingStep 
             boolean own = isOwnCordon(Repairs.node(host, fleet));
             if (drained.contains(host)) {
                 if (!Repairs.node(host, fleet).at("/metadata/annotations").has(NodeRoles.REPAIR)) {
-                    ops.addAll(0, DrainGates.beforeRepair(host, fleet.cluster()));
+                    ops.addAll(0, GateCall.waits(fleet.cluster(), false, Optional.of(host)));
                 }
                 ops.add(mark(host, "draining", own));
                 ops.add(DrainingStep.drain(
@@ -57,7 +58,7 @@ public final class RepairDrained extends FixedReadsStep implements EvictingStep 
             }
             ops.add(mark(host, NodeRoles.DRAINED, own));
         }
-        return DrainGates.decision("out for repair, but still in service: " + hosts, ops);
+        return DrainGates.decision("out for repair, but still in service: " + hosts, ops, fleet.cluster());
     }
 
     /** The same plan may bring the API back, and warns that it drains nothing. */

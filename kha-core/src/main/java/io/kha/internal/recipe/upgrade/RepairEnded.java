@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.GateCall;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -18,6 +19,7 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Uncordons the nodes that are back from repair, after all steps that bring them up to date. */
 public final class RepairEnded extends FixedReadsStep implements MaintenanceStep {
@@ -35,10 +37,10 @@ public final class RepairEnded extends FixedReadsStep implements MaintenanceStep
             ops.add(merge("uncordon " + host, host, patch));
         }
         // The mark goes last, so that the next apply repeats a gate that has failed.
-        hosts.forEach(host -> ops.addAll(DrainGates.afterRepair(host, fleet.cluster())));
+        hosts.forEach(host -> ops.addAll(GateCall.waits(fleet.cluster(), true, Optional.of(host))));
         hosts.forEach(host -> ops.add(merge(
                 "end the repair of " + host + "; a cordon that is not kha's stays", host, without(NodeRoles.REPAIR))));
-        return DrainGates.decision("no longer out for repair: " + hosts, ops);
+        return DrainGates.decision("no longer out for repair: " + hosts, ops, fleet.cluster());
     }
 
     /** The same plan may make the API or bring it back; then the next one tells. */

@@ -28,17 +28,7 @@ public record DrainGates(Unfinished marker) {
     }
 
     public static List<Op> before(Cluster cluster) {
-        return GateCall.waits(cluster.maintenance().beforeDrain(), false, Optional.empty());
-    }
-
-    /** Without the commands: kha does not connect to a host that is out for repair. */
-    public static List<Op> beforeRepair(Host node, Cluster cluster) {
-        var gates = cluster.maintenance().beforeDrain().stream().filter(gate -> gate.kind() != Gate.Kind.COMMAND);
-        return GateCall.waits(gates.toList(), false, Optional.of(node));
-    }
-
-    public static List<Op> afterRepair(Host node, Cluster cluster) {
-        return GateCall.waits(cluster.maintenance().afterReturn(), true, Optional.of(node));
+        return GateCall.waits(cluster, false, Optional.empty());
     }
 
     /** A node that is back from repair stays cordoned through its drains, and a gate may need its pods. So they come at the repair's end. */
@@ -58,7 +48,7 @@ public record DrainGates(Unfinished marker) {
     }
 
     private static List<Op> after(Cluster cluster) {
-        return GateCall.waits(cluster.maintenance().afterReturn(), true, Optional.empty());
+        return GateCall.waits(cluster, true, Optional.empty());
     }
 
     /** The gates that have not passed since the node's last drain. */
@@ -74,7 +64,7 @@ public record DrainGates(Unfinished marker) {
         var open = open(seen, cluster);
         return open.isEmpty()
                 ? Decision.satisfied()
-                : decision("the gates have not passed since the node's return", ended(open));
+                : decision("the gates have not passed since the node's return", ended(open), cluster);
     }
 
     /** A node that was begun has passed the gates before its drain, and might fail them now that it is half drained. */
@@ -83,7 +73,7 @@ public record DrainGates(Unfinished marker) {
         var rest = after.isEmpty()
                 ? ops
                 : Lists.concat(ops.subList(0, 1), List.of(marker.begin()), ops.subList(1, ops.size()), ended(after));
-        return decision(reason, begun ? rest : Lists.concat(before(cluster), rest));
+        return decision(reason, begun ? rest : Lists.concat(before(cluster), rest), cluster);
     }
 
     private List<Op> ended(List<Op> gates) {
@@ -94,7 +84,7 @@ public record DrainGates(Unfinished marker) {
     public static List<Problem> missingNamespaces(Draft plan) {
         return plan.steps().stream()
                 .flatMap(step -> plan.ops().apply(step).stream())
-                .flatMap(op -> GateCall.of(op).map(GateCall::gate).stream())
+                .flatMap(op -> GateCall.of(op, plan.fleet().cluster()).map(GateCall::gate).stream())
                 .filter(gate -> gate.kind() == Gate.Kind.JOB && plan.fleet().answers(Fleet.API))
                 .distinct()
                 .map(GateJob::of)
@@ -112,9 +102,9 @@ public record DrainGates(Unfinished marker) {
     }
 
     /** The operations, unless one is a gate that cannot run. */
-    public static Decision decision(String reason, List<Op> ops) {
+    public static Decision decision(String reason, List<Op> ops, Cluster cluster) {
         return ops.stream()
-                .flatMap(op -> GateCall.of(op).stream())
+                .flatMap(op -> GateCall.of(op, cluster).stream())
                 .filter(call -> call.gate().kind() == Gate.Kind.CODE
                         && call.gate().code().isEmpty())
                 .findFirst()
