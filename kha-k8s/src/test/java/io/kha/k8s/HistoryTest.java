@@ -23,6 +23,7 @@ import io.kha.Plan;
 import io.kha.Revision;
 import io.kha.Secret;
 import io.kha.fixtures.HistoryWrites;
+import io.kha.internal.recipe.identity.History;
 import io.kha.testing.Fault;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -59,6 +60,25 @@ class HistoryTest extends WithSeededHosts {
         var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
         assertTrue(failed.failure().said().contains(words), failed::toString);
         assertEquals(List.of(), fleet.log());
+    }
+
+    @Test
+    void aPlanWarnsIfANewerKhaAppliedLast() throws IOException {
+        running(c -> {});
+        assertEquals(Kha.version(), kha.history(m1).get(0).khaBuild());
+        assertFalse(kha.plan(cluster).problems().toString().contains("newer than this kha"));
+        var json = """
+                {"number": 2, "began": "2026-01-01T00:00:00Z", "author": "ada", "kha": "99.0.0", "commit": "5d1c09ae",
+                 "committed": "2025-12-24T10:00:00Z", "operation": "apply", "ended": false, "definition": "{}", "contents": {}, "needs": {}}""";
+        var newer = new History(List.of(new ObjectMapper().readValue(json, History.Entry.class)));
+        var file = newer.packed().reveal();
+        fleet.host("m1").write(HistoryWrites.FILE, "0600", "root:root", file);
+
+        assertEquals("99.0.0", kha.history(m1).get(0).khaVersion());
+        for (var plan : List.of(kha.plan(cluster), kha.resetCluster(cluster))) {
+            assertEquals(List.of(), plan.errors());
+            assertTrue(plan.summary().contains("kha 99.0.0 (5d1c09ae, 2025-12-24), which is newer"), plan::summary);
+        }
     }
 
     @Test
