@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,10 +19,13 @@ import java.util.stream.Stream;
  * harmless.yaml} says why it is none.
  *
  * @param steps the ids of the steps for which the reason holds; empty for all
- * @param ops the operations as {@link #touched} gives them, with {@code *} for any text
+ * @param op an operation as {@link #touched} gives it, with {@code *} for any text
  */
-public record Harmless(String why, List<String> steps, List<String> ops, Pattern pattern) {
-    static final List<Harmless> ALL = List.copyOf(read());
+public record Harmless(String why, List<String> steps, String op, Pattern pattern) {
+    static final List<Harmless> ALL = read();
+
+    /** Snapshots and the copies of a host's own files cannot be made again, so no {@code *} stands for these names. */
+    private static final List<String> PROTECTED = List.of("/var/lib/kha/backups", "/var/lib/kha/originals");
 
     /** The reason of a step that looks at what it touches, and names a loss whenever there is one. */
     private static final String NAMED = "named";
@@ -35,7 +37,8 @@ public record Harmless(String why, List<String> steps, List<String> ops, Pattern
         }
         return StepId.behind(step.id()).stream()
                 .flatMap(id -> ops.stream().flatMap(op -> touched(op).stream()).filter(op -> ALL.stream()
-                        .noneMatch(reason -> reason.covers(step, id, op))))
+                        .filter(reason -> step instanceof Destructive || !reason.why.equals(NAMED))
+                        .noneMatch(reason -> reason.covers(id.id(), op))))
                 .distinct()
                 .map(op -> Loss.of(
                         Loss.UNEXPLAINED,
@@ -53,10 +56,10 @@ public record Harmless(String why, List<String> steps, List<String> ops, Pattern
                 .anyMatch(step.getClass().getName()::startsWith);
     }
 
-    private boolean covers(Step step, StepId id, String op) {
-        return (steps.isEmpty() || steps.contains(id.id()))
-                && (step instanceof Destructive || !why.equals(NAMED))
-                && pattern.matcher(op).matches();
+    boolean covers(String step, String done) {
+        return (steps.isEmpty() || steps.contains(step))
+                && pattern.matcher(done).matches()
+                && PROTECTED.stream().allMatch(path -> op.contains(path) || !done.contains(" " + path));
     }
 
     /** A verb and what it is done to; empty for an operation that can neither delete nor overwrite. */
@@ -88,19 +91,17 @@ public record Harmless(String why, List<String> steps, List<String> ops, Pattern
         try (var in = Objects.requireNonNull(Harmless.class.getResourceAsStream("harmless.yaml"))) {
             var entries = (List<?>) YamlDocuments.read(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                     .get(0);
-            return entries.stream().map(entry -> of((Map<?, ?>) entry)).toList();
+            return entries.stream().flatMap(entry -> of((Map<?, ?>) entry)).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Harmless of(Map<?, ?> entry) {
-        var ops = texts(entry, "ops");
-        var pattern = ops.stream()
-                .map(op -> Stream.of(op.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*")))
-                .collect(Collectors.joining("|"));
-        return new Harmless(
-                String.valueOf(entry.get("why")), texts(entry, "steps"), ops, Pattern.compile(pattern, Pattern.DOTALL));
+    private static Stream<Harmless> of(Map<?, ?> entry) {
+        return texts(entry, "ops").stream().map(op -> {
+            var pattern = Pattern.compile(Pattern.quote(op).replace("*", "\\E.*\\Q"), Pattern.DOTALL);
+            return new Harmless(String.valueOf(entry.get("why")), texts(entry, "steps"), op, pattern);
+        });
     }
 
     private static List<String> texts(Map<?, ?> entry, String key) {

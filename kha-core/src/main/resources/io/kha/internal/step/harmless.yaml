@@ -1,5 +1,6 @@
 # Why operations that delete or overwrite lose nothing. An operation of kha's own steps that is not listed here is in the plan's
-# `destroys`. `*` stands for any text. An entry without `steps` holds for all steps.
+# `destroys`. An entry without `steps` holds for all steps. `*` stands for any text, but /var/lib/kha/backups and /var/lib/kha/originals
+# are covered only by a pattern that spells them. A bare `*` is only for names that users or their distribution choose.
 
 - why: kha made the file, has its name on it, and can make it again from the definition and the hosts
   ops: [write /run/kha*, write /etc/kha/*, write /usr/local/lib/kha/*, write /usr/local/sbin/kha-*, write /etc/kubernetes/kha-*,
@@ -11,13 +12,30 @@
   ops: [remove /var/lib/kha/unfinished-*]
 - why: the script or command only reads, waits, or adds something
   ops: [script await-node, script check-fields, script check-flags, script check-kubelet, script images-arrived, script keep-containerd,
-    script pull-etcd, script pull-image, script pull-images, script request, script snapshot, script snapshot-replay, script restore-write,
+    script pull-etcd, script pull-image, script pull-images, script request, script restore-write,
     run firewall-*cmd *--add-*, run ufw allow *, run semanage port -a *, run groupadd *, run useradd *]
 - why: a program starts again, or reads its settings again; pods and data stay
   ops: [run systemctl reload *, run systemctl restart *, run docker restart kha-etcd, script end-control-plane, script restart-containerd,
     script restart-master, script restart-pod, script restart-running, script node-moved]
 - why: the container is kha's, and has its data on the host
   ops: [container kha-*, run docker stop kha-*, run docker rm kha-*]
+
+# Snapshots, and the copies of a host's own files. The timer and resets name their losses, below.
+- why: a snapshot is added; those that go are the oldest of kha's own, beyond the number that is kept
+  steps: [snapshot/upgrade, snapshot/rotation, snapshot/restore]
+  ops: [script snapshot-keep]
+- why: only the temporary snapshot of this backup is deleted, and those of interrupted ones
+  steps: [backup/snapshot]
+  ops: [script snapshot, script snapshot-replay]
+- why: a file is copied only while it is not listed, and so before kha changes it; the list only grows
+  steps: [host/originals, host/repositories, host/files, runtime/settings, runtime/settings-used, settings/control-plane, binaries/control-plane-set]
+  ops: [write /var/lib/kha/originals, write /var/lib/kha/originals-*]
+- why: a copy and its line in the list go only after the file has been restored from it
+  steps: [settings/dropped-files]
+  ops: [remove /var/lib/kha/originals-*, write /var/lib/kha/originals, remove /var/lib/kha/originals]
+- why: the copies go last, after all files have been restored from them
+  steps: [leaving/reset, reset/host, destroy/cluster]
+  ops: [run rm -rf /var/lib/kha/cluster /var/lib/kha/originals /var/lib/kha/originals-*]
 
 # The operating system
 - why: the file is kha's own, and the definition no longer asks for it, or the work that needed it has ended
@@ -37,17 +55,20 @@
 - why: the kubelet's file of logins is a copy of kha's; the step refuses a host that has its own
   steps: [runtime/access, runtime/access-changed, upgrade/runtime]
   ops: [write */config.json, remove */config.json]
-- why: a setting of the kernel that Kubernetes or the definition needs; no data depends on it
-  steps: [host/sysctl, host/swap, host/selinux, system/sysctl]
-  ops: [sysctl *, script sysctl-back, run swapoff -a, run setenforce 0, run setsebool *]
+- why: a setting of the kernel that Kubernetes needs; no data depends on it
+  steps: [host/sysctl, host/swap, host/selinux]
+  ops: [sysctl net.*, run swapoff -a, run setenforce 0, run setsebool *]
+- why: the definition names the setting, and kha notes its earlier value
+  steps: [system/sysctl]
+  ops: [sysctl *, script sysctl-back]
 - why: a drop-in that kha has taken over is given back, and settings/dropped-files names any other that goes
   steps: [runtime/settings, runtime/settings-used]
-  ops: [remove /etc/containerd/*, remove /var/lib/kha/originals*]
+  ops: [remove /etc/containerd/*]
 - why: the step keeps a copy of the host's own file, and the plan's diff shows what is replaced
   steps: [host/repositories]
   ops: [write /etc/yum.repos.d/*, write /etc/apt/sources.list.d/*]
 - why: the rule is one that kha added, for a port or a host that the cluster no longer has
-  steps: [host/firewall, host/hosts, leaving/firewall, system/ports]
+  steps: [host/firewall, host/hosts, leaving/firewall, system/ports, leaving/reset, reset/host, destroy/cluster]
   ops: [script distrust, run firewall-*cmd *--remove-*, run ufw delete allow *]
 - why: no container uses the link, and the host is no node
   steps: [host/claim]
@@ -91,7 +112,7 @@
 - why: a key goes only after each Secret is stored with another, and a restore has the keys of its backup
   steps: [settings/files, encryption/first, encryption/keys, encryption/rewritten, restore/serving, restore/undone]
   ops: [write /etc/kubernetes/pki/kha-encryption.yaml]
-- why: only those of the backup's files are written that the host lacks
+- why: only those of the backup's files are written that the host lacks; they may be in any volume of the apiserver
   steps: [restore/keys]
   ops: [write *]
 - why: each Secret is stored again as it is
@@ -105,19 +126,16 @@
   ops: [script etcd-member, script etcd-space, script etcd-defragment, script etcd-flags, script etcd-patches]
 - why: an earlier version of kha wrote these files for the package's unit, which kha's own unit replaces
   steps: [endpoint/keepalived, endpoint/nginx, endpoint/proxy, settings/former-vip]
-  ops: [remove /etc/keepalived/*, remove /etc/nginx/*, remove /etc/*-kha.conf, remove /etc/*/kha-*]
+  ops: [remove /etc/keepalived/*, remove /etc/systemd/system/*.d/50-kha.conf]
 - why: the member's settings follow from the definition, and the plan's diff shows what is replaced
   steps: [etcd/formed, etcd/configured, etcd/joined, etcd/unit]
   ops: [write /etc/etcd/etcd.conf]
-- why: a snapshot is added; those that go are the oldest of kha's own, beyond the number that is kept
-  steps: [snapshot/upgrade, snapshot/rotation, snapshot/restore]
-  ops: [script snapshot-keep]
 
 # Kubernetes on the hosts
 - why: kubeadm's files follow from the definition; what an interrupted run has left is made again
   steps: [kubeadm/init, kubeadm/join, kubeadm/join-control-plane, kubeadm/join-stacked, node/files, kubelet/driver]
   ops: [run *kubeadm init *, run *kubeadm join *, script kubeadm-join, script restore-addons, script put-back, write /var/lib/kubelet/*,
-    remove /etc/kubernetes/*, remove /var/lib/kubelet/*, remove /var/lib/kha/*]
+    remove /etc/kubernetes/*, remove /var/lib/kubelet/*, remove /var/lib/kha/control-plane, remove /var/lib/kha/node]
 - why: a power cut has left the file half written, and the network's plugin makes it again
   steps: [node/files]
   ops: [remove /var/lib/cni/*]
@@ -156,13 +174,31 @@
 - why: the node came with the backup, and its host is gone or was installed anew
   steps: [restore/nodes]
   ops: [delete /api/v1/nodes/*]
-- why: the object is kha's, or kha changes only the fields that the definition sets
-  steps: [binaries/addons, network/flannel, network/restarted, dns/replicas, dns/settings, dns/spread, adopt/kube-proxy, kube-proxy/endpoint, kube-proxy/settings,
-    cluster-info/endpoint, addons/noted, smoke/application, binaries/labels, nodes/roles, drains/paced, drains/ended, leaving/paced, repair/ended, reset/paced]
-  ops: [patch *]
+- why: the objects are kha's, and the plan names the fields that it overwrites
+  steps: [binaries/addons]
+  ops: [patch */kube-system/*/coredns, patch */kube-system/*/kube-dns, patch /apis/rbac.*/kha:*]
+- why: the objects are kha's
+  steps: [smoke/application]
+  ops: [patch /api/v1/namespaces/kha-smoke, patch */namespaces/kha-smoke/*/kha-smoke]
+- why: only fields change that follow from the definition, or that restart the pods
+  steps: [dns/replicas, dns/settings, dns/spread]
+  ops: [patch */kube-system/deployments/coredns, patch */kube-system/deployments/kube-dns, patch */kube-system/configmaps/coredns,
+    patch */kube-system/configmaps/kha-dns]
+- why: only kha's annotation, the endpoint and the definition's settings change
+  steps: [adopt/kube-proxy, kube-proxy/endpoint, kube-proxy/settings, cluster-info/endpoint]
+  ops: [patch */kube-system/daemonsets/kube-proxy, patch */kube-system/configmaps/kube-proxy, patch */kube-public/configmaps/cluster-info]
+- why: the network's pods only restart
+  steps: [network/restarted]
+  ops: [patch /apis/apps/*/daemonsets/*, patch /apis/apps/*/deployments/*]
+- why: only a master's role changes, or kha's own annotations and cordon
+  steps: [binaries/labels, nodes/roles, drains/paced, drains/ended, leaving/paced, repair/ended, reset/paced]
+  ops: [patch /api/v1/nodes/*]
+- why: these are kha's records of what it installs, and of what it found there
+  steps: [addons/noted]
+  ops: [patch */kube-system/configmaps/kha-manifests, patch */kube-system/configmaps/kha-job-*, patch */kube-system/secrets/kha-found]
 - why: the Secret is kha's, and keeps the marks that objects still need
   steps: [addons/fields-noted]
-  ops: [patch *, delete *]
+  ops: [patch */kube-system/secrets/kha-fields, delete */kube-system/secrets/kha-fields]
 - why: the definition has no kube-proxy, and kubeadm made these objects
   steps: [kube-proxy/absent]
   ops: [delete */kube-system/*/kube-proxy]
@@ -188,21 +224,39 @@
   ops: [delete /api/v1/nodes/*, patch /api/v1/nodes/*]
 - why: named
   steps: [leaving/reset, reset/host, destroy/cluster]
-  ops: [script reset, script sysctl-back, script distrust, script docker-bridge, write *, remove *, sysctl *, run *]
+  ops: [script reset, script sysctl-back, script docker-bridge, run rm -rf /etc/kubernetes/files/*, write *, remove *] # system.files
 - why: named
   steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
   ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,
     remove /etc/kha/etcd.env, remove /var/lib/kha/etcd-formed]
 - why: named
   steps: [timer/set, timer/tried]
-  ops: [script snapshot-now, remove /etc/kha/snapshots/untried, run systemctl * kha-snapshot.*,
-    remove /etc/systemd/system/kha-snapshot.*, remove /etc/kha/snapshot-folders, run rm -rf --one-file-system *]
+  ops: [script snapshot-now, remove /etc/kha/snapshots/untried, remove /etc/systemd/system/kha-snapshot.*, remove /etc/kha/snapshot-folders]
 - why: named
-  steps: [host/files, settings/dropped-files, settings/control-plane, binaries/control-plane-set, binaries/node-set]
-  ops: [write *, remove *, run rm -rf /etc/kubernetes/files/*, run rm -rf /var/lib/kha/settings/*]
+  steps: [timer/set, timer/tried, leaving/reset, reset/host, destroy/cluster]
+  ops: [run systemctl * kha-snapshot.*, run rm -rf --one-file-system /etc/kha/snapshots, run rm -rf --one-file-system /*/kha-*,
+    run rm -rf --one-file-system */var/lib/kha/backups/timer*]
 - why: named
-  steps: [addons/pod-security, manifests, manifests-objects, chart-objects, network/manifest, cloud/controller, addons/objects-removed, stage/pods]
-  ops: [patch *, delete *]
+  steps: [host/files, settings/dropped-files, settings/control-plane, binaries/control-plane-set]
+  ops: [write *] # system.files
+- why: named
+  steps: [settings/dropped-files]
+  ops: [run rm -rf /etc/kubernetes/files/*, remove *] # system.files
+- why: named
+  steps: [settings/control-plane]
+  ops: [run rm -rf /var/lib/kha/settings/files-before]
+- why: named
+  steps: [addons/pod-security]
+  ops: [patch /api/v1/namespaces/*, delete */kube-system/configmaps/kha-pod-security]
+- why: named
+  steps: [stage/pods]
+  ops: [patch /apis/apps/*]
+- why: named
+  steps: [manifests-objects, chart-objects, network/flannel]
+  ops: [patch *] # the objects of a user's manifest or chart
+- why: named
+  steps: [manifests, network/manifest, cloud/controller, addons/objects-removed]
+  ops: [patch *, delete *] # the same
 - why: named
   steps: [chart, charts/removed]
   ops: [script helm, script helm-objects]

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,7 +98,7 @@ class HarmlessTest {
     void aNamedLossCoversOnlyWhatTheTableListsForItsStep() {
         assertEquals(
                 List.of("greeting"),
-                plan(new Naming(StepId.HOST_FILES)).destroys().stream()
+                plan(new Naming(StepId.SETTINGS_DROPPED_FILES)).destroys().stream()
                         .map(Loss::kind)
                         .toList());
         assertEquals(
@@ -173,6 +174,43 @@ class HarmlessTest {
         assertEquals(List.of("remove /etc/motd"), unexplained(StepId.RESET_HOST, REMOVE));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "write /var/lib/kha/backups/1-upgrade/snapshot.db, ''",
+        "remove /var/lib/kha/backups/1-upgrade/snapshot.db, ''",
+        "run rm -rf /var/lib/kha, ''",
+        "run rm -rf --one-file-system /var/lib/kha/backups /etc/kha/snapshots, ''",
+        "run rm -rf --one-file-system /var/lib/kha/backups/timer, destroy/cluster leaving/reset reset/host timer/set timer/tried",
+        "remove /var/lib/kha/originals-0123, settings/dropped-files",
+        "write /var/lib/kha/originals-0123, binaries/control-plane-set host/files host/originals host/repositories"
+                + " runtime/settings runtime/settings-used settings/control-plane"
+    })
+    void noWildcardCoversBackupsOrOriginals(String op, String steps) {
+        assertEquals(steps, allowed(op));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run any, ''",
+        "sysctl any, system/sysctl",
+        "write /any, binaries/control-plane-set destroy/cluster existing-etcd/files host/files leaving/reset reset/host restore/keys"
+                + " settings/control-plane settings/dropped-files",
+        "remove /any, destroy/cluster existing-etcd/files leaving/reset reset/host settings/dropped-files",
+        "patch /any, addons/objects-removed chart-objects cloud/controller manifests manifests-objects network/flannel network/manifest",
+        "delete /any, addons/objects-removed cloud/controller manifests network/manifest"
+    })
+    void onlyStepsWhoseTargetsUsersChooseHaveABareWildcard(String op, String steps) {
+        assertEquals(steps, allowed(op));
+    }
+
+    private static String allowed(String op) {
+        return Stream.of(StepId.values())
+                .map(StepId::id)
+                .filter(id -> Harmless.ALL.stream().anyMatch(reason -> reason.covers(id, op)))
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
     @Test
     void theTableHasOnlyStepsThatExist() {
         var listed = new TreeSet<String>();
@@ -194,7 +232,7 @@ class HarmlessTest {
         }
         scripts.remove("script snapshot-timer"); // the timer runs it, not a step
         var listed = new TreeSet<String>();
-        Harmless.ALL.forEach(reason -> listed.addAll(reason.ops()));
+        Harmless.ALL.forEach(reason -> listed.add(reason.op()));
         listed.removeIf(op -> !op.startsWith("script "));
         assertEquals(scripts, listed);
     }
