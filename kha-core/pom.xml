@@ -56,6 +56,7 @@
           <target xmlns:unless="ant:unless">
             <property file="commit.properties"/>
             <condition property="kha.commit" value="${archived}"><matches string="${archived}" pattern="^[0-9a-f]"/></condition>
+            <condition property="kha.commit" value="unknown"><not><available file="../.git"/></not></condition>
             <!-- With git-dir, git does not take a repository that only lies around these sources. -->
             <exec unless:set="kha.commit" executable="git" dir=".." failifexecutionfails="false" logError="true" outputproperty="kha.head">
               <arg line="--git-dir=.git log -1 --no-show-signature '--format=%H %ct'"/>
