@@ -59,9 +59,7 @@ class CopiedOperationsTest {
         var fleet = SimulatedFleet.of(cluster);
         try (var kha = wrapping("kubeadm/join", fleet)) {
             var saved = kha.plan(cluster).toJson();
-            fleet.failAt(
-                    point -> point.op() != null && point.op().describe().contains("kubeadm join"),
-                    Fault.exit(1, "interrupted"));
+            fleet.failAt(point -> point.host().equals("w1") && !point.phase().isEmpty(), Fault.exit(1, "interrupted"));
             assertInstanceOf(Outcome.Failed.class, kha.apply(Plan.read(cluster, saved)));
             fleet.forget();
             kha.apply(Plan.read(cluster, saved)).orThrow();
