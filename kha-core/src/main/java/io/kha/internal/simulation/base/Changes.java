@@ -31,6 +31,10 @@ public final class Changes {
         }
     }
 
+    public long count() {
+        return count;
+    }
+
     /** The names of the hosts that have changed since the last call. */
     public Set<String> takeTouched() {
         var taken = touched;

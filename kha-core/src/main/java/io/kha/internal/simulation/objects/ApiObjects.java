@@ -18,6 +18,10 @@ public final class ApiObjects {
     private final List<ObjectNode> deleted = new ArrayList<>();
     private final transient BooleanSupplier full;
     private long version = 100;
+    private transient boolean changed; // in more than a resourceVersion, since the last round began
+    private transient @Nullable Round last;
+
+    private record Round(Object inputs, long writes, long end) {}
 
     public ApiObjects(BooleanSupplier full) {
         this.full = full;
@@ -45,6 +49,31 @@ public final class ApiObjects {
     /** A time for an object. Only the order is true: the fleet's clock may stand still through a whole apply. */
     public String now() {
         return Instant.EPOCH.plusMillis(version).toString();
+    }
+
+    /**
+     * Runs a round of the controllers, unless the last one changed nothing and nothing has changed since. Then it only moves the
+     * resourceVersions on as that round did, so that answers are the same either way.
+     *
+     * @param inputs differs whenever anything differs that the controllers read besides these objects
+     */
+    public void reconcile(Object inputs, Runnable controllers) {
+        long start = version;
+        var round = last;
+        if (!changed && round != null && round.end() == start && round.inputs().equals(inputs)) {
+            for (var object : objects.values()) {
+                long written = object.path("metadata").path("resourceVersion").asLong();
+                if (written > start - round.writes()) {
+                    ((ObjectNode) object.path("metadata"))
+                            .put("resourceVersion", String.valueOf(written + round.writes()));
+                }
+            }
+            version += round.writes();
+        } else {
+            changed = false;
+            controllers.run();
+        }
+        last = new Round(inputs, version - start, version);
     }
 
     /** Stores an object, with the metadata that the API gives. */
@@ -76,7 +105,9 @@ public final class ApiObjects {
             if (old.equals(object)) {
                 return old;
             }
+            metadata.set("resourceVersion", old.path("metadata").get("resourceVersion"));
         }
+        changed = changed || !object.equals(old);
         metadata.put("resourceVersion", String.valueOf(version));
         objects.put(path.key(), object);
         return object;
@@ -84,11 +115,13 @@ public final class ApiObjects {
 
     /** Stores an object of a snapshot as it is. */
     public void restore(String key, ObjectNode object) {
+        changed = true;
         objects.put(key, object);
         version = Math.max(version, object.at("/metadata/resourceVersion").asLong());
     }
 
     public boolean remove(ApiPath path) {
+        changed = true;
         if (path.resource().equals("namespaces")) {
             objects.keySet().removeIf(k -> k.split("\\|", -1)[1].equals(path.name()));
         }

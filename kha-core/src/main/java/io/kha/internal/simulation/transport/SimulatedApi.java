@@ -252,7 +252,8 @@ public final class SimulatedApi extends BatchingConnection {
 
     private ApiVerbs verbs(ApiServer server) {
         var objects = server.etcd().objects;
-        new Controllers(fleet, objects).run();
+        var inputs = List.of(shared.changes.count(), shared.clock.instant());
+        objects.reconcile(inputs, new Controllers(fleet, objects)::run);
         return new ApiVerbs(objects, server.version());
     }
 
