@@ -8,6 +8,7 @@ import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Trait;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -26,20 +27,21 @@ public final class Recipe {
         this.api = api;
         this.placements = List.copyOf(placements);
         var ids = this.placements.stream().map(p -> p.step().id()).toList();
-        for (var p : this.placements) {
-            if (ids.indexOf(p.step().id()) != ids.lastIndexOf(p.step().id())) {
-                throw new IllegalArgumentException(
-                        "two steps have the id " + p.step().id());
+        var places = new HashMap<String, Integer>();
+        for (var id : ids) {
+            if (places.put(id, places.size()) != null) {
+                throw new IllegalArgumentException("two steps have the id " + id);
             }
+        }
+        for (int place = 0; place < ids.size(); place++) {
+            var p = this.placements.get(place);
             for (var id : p.after()) {
-                if (ids.indexOf(id) < 0
-                        || ids.indexOf(id) >= ids.indexOf(p.step().id())) {
+                if (places.getOrDefault(id, place) >= place) {
                     throw new IllegalArgumentException(p.step().id() + " waits for " + id
                             + ", which is not an earlier step; the steps are " + ids);
                 }
             }
-            if (!p.gate().isEmpty()
-                    && ids.indexOf(p.gate()) <= ids.indexOf(p.step().id())) {
+            if (!p.gate().isEmpty() && places.getOrDefault(p.gate(), place) <= place) {
                 throw new IllegalArgumentException(p.step().id() + " has the gate " + p.gate()
                         + ", which is not a later step; the steps are " + ids);
             }

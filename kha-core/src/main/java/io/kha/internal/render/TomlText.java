@@ -17,6 +17,7 @@ public record TomlText(String text) {
     private static final String ADDED = " # kha";
     private static final String WAS = " # kha, was: ";
     private static final Pattern PART = Pattern.compile("[\\w-]++|\"[^\"]*+\"|'[^']*+'");
+    private static final Pattern QUOTES = Pattern.compile("^[\"']|[\"']$");
     private static final String NAME = "((?:" + PART + ")(?:\\s*+\\.\\s*+(?:" + PART + ")){0,20})";
     private static final Pattern TABLE = Pattern.compile("\\s*\\[\\[?\\s*" + NAME + "\\s*]]?\\s*(#.*)?");
     private static final Pattern KEY =
@@ -32,7 +33,7 @@ public record TomlText(String text) {
     private static List<String> path(String name) {
         return PART.matcher(name)
                 .results()
-                .map(part -> part.group().replaceAll("^[\"']|[\"']$", ""))
+                .map(part -> QUOTES.matcher(part.group()).replaceAll(""))
                 .toList();
     }
 

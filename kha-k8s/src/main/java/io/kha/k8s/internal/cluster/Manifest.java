@@ -19,6 +19,7 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Digests;
 import io.kha.transport.Read;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,8 @@ final class Manifest extends ApiStep implements Destructive {
     private final Function<Cluster, String> manifest;
     private volatile @Nullable ReadText read; // a manifest of several MB is asked for many times in a run
 
-    private record ReadText(String text, List<Desired> objects) {}
+    /** The reference is weak because a recipe outlives the call, and a definition has secrets. */
+    private record ReadText(WeakReference<Cluster> cluster, String text, List<Desired> objects) {}
 
     Manifest(StepId id, String title, Function<Cluster, String> manifest) {
         super(id, title);
@@ -136,10 +138,11 @@ final class Manifest extends ApiStep implements Destructive {
     }
 
     private List<Desired> desired(Cluster cluster) {
-        var text = manifest.apply(cluster);
         var last = read;
-        if (last == null || !last.text().equals(text)) {
-            last = new ReadText(text, Desired.of(text));
+        if (last == null || !last.cluster().refersTo(cluster)) {
+            var text = manifest.apply(cluster);
+            var objects = last != null && last.text().equals(text) ? last.objects() : Desired.of(text);
+            last = new ReadText(new WeakReference<>(cluster), text, objects);
             read = last;
         }
         return last.objects();
