@@ -34,7 +34,7 @@ import java.util.Optional;
 
 /** Sends kubeadm, kubelet, kubectl, the CNI plugins and the kubelet's unit from the controller if they are missing or differ. */
 public final class KubernetesFiles extends NamedStep {
-    private static final String UNIT = "/etc/systemd/system/kubelet.service";
+    public static final String UNIT = "/etc/systemd/system/kubelet.service";
 
     public KubernetesFiles() {
         super(StepId.KUBERNETES_FILES, "Kubernetes' programs are installed");
@@ -52,7 +52,7 @@ public final class KubernetesFiles extends NamedStep {
                 && !inventory.programs().containsKey("crictl");
     }
 
-    private static boolean sent(Cluster cluster) {
+    public static boolean sent(Cluster cluster) {
         return cluster.programs() instanceof Programs.Folder
                 || cluster.programs() instanceof Programs.Archive
                 || Artifacts.includeKubernetes(cluster);
