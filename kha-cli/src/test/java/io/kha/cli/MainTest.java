@@ -259,6 +259,15 @@ class MainTest {
         kha(1, "destroy").says("kha reset --cluster");
     }
 
+    /** The scenarios of kha-k8s and kha-examples take their first layout from that file. */
+    @Test
+    void initWritesItsResourceUnchanged() throws IOException {
+        kha(0, "init");
+        assertEquals(
+                Files.readString(Path.of("src/main/resources/io/kha/cli/cluster.yaml")),
+                Files.readString(folder.resolve("cluster.yaml")));
+    }
+
     @Test
     void checkTriesBareHosts() throws IOException {
         kha(0, "init");

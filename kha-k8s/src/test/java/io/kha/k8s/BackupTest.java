@@ -110,14 +110,15 @@ class BackupTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"units", "containers", "binaries"})
+    @ValueSource(strings = {"init", "units", "containers", "binaries"})
     void aClusterGoesBackInPlaceAndOntoOtherHosts(String kind) throws IOException {
         for (var name : "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy kubectl".split(" ")) {
             Files.writeString(folder.resolve(name), "#!/bin/sh\n");
         }
         cluster = kind.equals("binaries")
                 ? cluster.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units()))
-                : cluster.with(c -> c.kubernetes(kind.equals("units") ? "1.36.2" : "1.20.2"));
+                : cluster.with(c -> c.kubernetes(kind.equals("containers") ? "1.20.2" : "1.36.2"));
+        cluster = InitLayout.inCase(kind, cluster);
         var backup = backedUp();
         var plan = kha.restore(cluster, backup);
         assertTrue(plan.summary().contains("takes back every change"), plan::summary);
@@ -135,7 +136,7 @@ class BackupTest {
         close();
         cluster = cluster.with(c -> c.masters(Hosts.range("10.1.0.1", 3))
                 .workers(Host.of("ip-10-0-0-11", "10.1.0.11"))
-                .endpoint(Endpoint.vip("10.1.0.80")));
+                .endpoint(kind.equals("init") ? cluster.endpoint() : Endpoint.vip("10.1.0.80")));
         bareHosts();
         var moved = kha.restore(cluster, backup);
         assertFalse(moved.toJson().contains("PRIVATE KEY") || moved.toJson().contains("Secrets' keys"));

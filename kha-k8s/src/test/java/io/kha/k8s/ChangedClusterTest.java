@@ -18,6 +18,7 @@ import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.step.Fleet;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings and keys of a running cluster, on simulated hosts with the whole recipe. */
 class ChangedClusterTest {
@@ -36,19 +39,26 @@ class ChangedClusterTest {
     private static final String POLICY = "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}";
 
     private final List<Host> masters = Hosts.range("10.0.0.1", 5);
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
+    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
             .masters(masters.subList(0, 3))
             .workers("10.0.0.11")
             .endpoint(Endpoint.vip("10.0.0.80"))
             .network(Cni.flannel("10.244.0.0/16"))
             .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-    private final SimulatedFleet fleet =
+    private SimulatedFleet fleet =
             Built.fleet(cluster, cluster.with(c -> c.masters(masters)).hosts());
-    private final Kha kha = Built.kha(fleet);
+    private Kha kha = Built.kha(fleet);
 
     @AfterEach
     void close() {
         kha.close();
+    }
+
+    private void layout(String layout) {
+        kha.close();
+        cluster = InitLayout.inCase(layout, cluster);
+        fleet = Built.fleet(cluster, cluster.with(c -> c.masters(masters)).hosts());
+        kha = Built.kha(fleet);
     }
 
     private Cluster with(UnaryOperator<Kubeadm> change) {
@@ -68,8 +78,11 @@ class ChangedClusterTest {
         assertTrue(plan.errors().toString().contains(words), plan::diff);
     }
 
-    @Test
-    void eachSettingTakesItsOwnStepsThereAndBack() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void eachSettingTakesItsOwnStepsThereAndBack(String layout) {
+        layout(layout);
         Map.of(
                         with(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "it's 2"))),
                         List.of("settings/control-plane"),
@@ -107,8 +120,11 @@ class ChangedClusterTest {
         refuses(kha.plan(cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81").port(9443)))), "the same port");
     }
 
-    @Test
-    void laterAndAbsentHostsGetTheSettings() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void laterAndAbsentHostsGetTheSettings(String layout) {
+        layout(layout);
         var changed =
                 with(k -> k.kubelet(Map.of("maxPods", 50)).auditPolicy(POLICY).encryptionKeys(OLD));
         var worker = fleet.host("ip-10-0-0-11");
@@ -130,8 +146,11 @@ class ChangedClusterTest {
     }
 
     @Tag("slow")
-    @Test
-    void noApiserverEncryptsWithAKeyThatAnotherLacks() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void noApiserverEncryptsWithAKeyThatAnotherLacks(String layout) {
+        layout(layout);
         for (var keys : List.of(List.of(OLD), List.of(NEXT, OLD), List.of(NEXT))) {
             var wanted = with(k -> k.encryptionKeys(keys.toArray(Secret[]::new)));
             var plan = kha.plan(wanted);
@@ -166,8 +185,11 @@ class ChangedClusterTest {
     }
 
     @Tag("slow")
-    @Test
-    void aRotationGoesOnAfterInterruptions() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void aRotationGoesOnAfterInterruptions(String layout) {
+        layout(layout);
         var defined = with(k -> k.kubectlUsers("root"));
         Converged.to(kha, defined);
         Converged.rotated(kha, fleet, defined);

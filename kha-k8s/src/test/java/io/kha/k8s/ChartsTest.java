@@ -155,7 +155,7 @@ class ChartsTest extends WithSnapshots {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"units", "binaries"})
+    @ValueSource(strings = {"init", "units", "binaries"})
     void aChartIsInstalledChangedAndUninstalledWithoutItsData(String layout) {
         build(layout);
         int executions = kha.plan(cluster).executions();

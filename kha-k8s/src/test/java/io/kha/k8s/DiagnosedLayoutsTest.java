@@ -18,6 +18,7 @@ class DiagnosedLayoutsTest {
     @SlowAfterFirstCase
     @ParameterizedTest
     @CsvSource({
+        "INIT, files/etc/kubernetes/manifests/etcd.yaml, journal/kha-nginx.log",
         "EXTERNAL, journal/kha-etcd.log, files/etc/containerd/config.toml",
         "DOCKER, containers/kha-etcd.log, journal/docker.log",
         "STACKED, files/etc/kubernetes/manifests/etcd.yaml, journal/kha-keepalived.log",

@@ -79,10 +79,11 @@ class DrainForecastTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"external", "stacked", "binaries"})
+    @ValueSource(strings = {"init", "external", "stacked", "binaries"})
     void everyKindOfDrainIsRefused_butNotTheReplacementOfTheNode(String layout) {
         var built =
                 switch (layout) {
+                    case "init" -> InitLayout.of(cluster);
                     case "stacked" -> cluster.with(c -> c.etcd(Etcd.stacked()));
                     case "binaries" -> cluster.with(c -> c.binaries(Binaries.units()));
                     default -> cluster;

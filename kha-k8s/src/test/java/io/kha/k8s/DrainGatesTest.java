@@ -217,10 +217,11 @@ class DrainGatesTest {
 
     @ParameterizedTest
     @SlowAfterFirstCase
-    @ValueSource(strings = {"external", "stacked", "binaries"})
+    @ValueSource(strings = {"init", "external", "stacked", "binaries"})
     void aSavedPlanGoesOnAfterEachFailureInEachLayout(String layout) {
         var built =
                 switch (layout) {
+                    case "init" -> InitLayout.of(cluster);
                     case "stacked" -> cluster.with(c -> c.etcd(Etcd.stacked()));
                     case "binaries" ->
                         cluster.with(c -> c.binaries(Binaries.units()).programs(Built.PROGRAMS));

@@ -16,27 +16,37 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Programs;
+import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.SimulatedFleet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A drill on simulated hosts: others take over, and everything is as before. */
 class DrillTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
             .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
             .workers("10.0.0.11")
             .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
             .network(Cni.flannel("10.244.0.0/16"))
             .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-    private final SimulatedFleet fleet = SimulatedFleet.of(cluster);
-    private final Kha kha = Kha.over(fleet);
+    private SimulatedFleet fleet = SimulatedFleet.of(cluster);
+    private Kha kha = Kha.over(fleet);
 
     @BeforeEach
     void build() {
         kha.apply(kha.plan(cluster)).orThrow();
+    }
+
+    private void layout(String layout) {
+        kha.close();
+        cluster = InitLayout.inCase(layout, cluster);
+        fleet = Built.fleet(cluster);
+        kha = Kha.over(fleet);
     }
 
     @AfterEach
@@ -44,8 +54,11 @@ class DrillTest {
         kha.close();
     }
 
-    @Test
-    void everyPartIsTakenOverAndPutBack() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void everyPartIsTakenOverAndPutBack(String layout) {
+        layout(layout);
         var drill = kha.drill(cluster);
         var report = kha.run(drill);
         assertTrue(report.passed(), report::toString);

@@ -97,7 +97,7 @@ class ExpiredCertificatesTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @EnumSource(names = {"EXTERNAL", "BINARIES"})
+    @EnumSource(names = {"INIT", "EXTERNAL", "BINARIES"})
     void aWorkerComesBackAlone(Layout layout) {
         build(layout);
         fleet.crash(worker);

@@ -51,7 +51,7 @@ class HardenedClusterTest extends WithSnapshots {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"apart", "stacked", "binaries"})
+    @ValueSource(strings = {"init", "apart", "stacked", "binaries"})
     void aRunningClusterIsHardenedRestoredAndTakenBack(String layout) {
         build(layout);
         var plain = cluster;

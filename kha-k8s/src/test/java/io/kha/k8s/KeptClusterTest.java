@@ -38,23 +38,29 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to a cluster in its life, on simulated hosts with the whole recipe. */
 class KeptClusterTest {
     private final List<Host> masters = Hosts.range("10.0.0.1", 5);
     private final List<Host> workers = Hosts.range("10.0.0.11", 5);
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
+    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
             .masters(masters.subList(0, 3))
             .workers(workers.subList(0, 2))
             .endpoint(Endpoint.vip("10.0.0.80"))
             .network(Cni.flannel("10.244.0.0/16"))
             .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-    private final Cluster newer = cluster.with(c -> c.kubernetes("1.36.3"));
+    private Cluster newer = cluster.with(c -> c.kubernetes("1.36.3"));
     private final List<Host> hosts =
             cluster.with(c -> c.masters(masters).workers(workers)).hosts();
     private SimulatedFleet fleet;
     private Kha kha;
+
+    private void layout(String layout) {
+        cluster = InitLayout.inCase(layout, cluster);
+        newer = InitLayout.inCase(layout, newer);
+    }
 
     /** Starts with hosts that have this cluster. */
     private void given(Cluster built) {
@@ -123,8 +129,11 @@ class KeptClusterTest {
         return counts;
     }
 
-    @Test
-    void controlPlanesAreUpgradedBeforeAnyKubelet() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void controlPlanesAreUpgradedBeforeAnyKubelet(String layout) {
+        layout(layout);
         given(cluster);
         become(newer);
         var order = done("kubeadm upgrade|script drain");
@@ -189,9 +198,10 @@ class KeptClusterTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"1.35.6", "1.20.2"})
-    void mastersComeAndGo(String version) {
-        var base = cluster.with(c -> c.kubernetes(version).network(Cni.bridge("10.244.0.0/16")));
+    @CsvSource({"init, 1.35.6", "external, 1.35.6", "external, 1.20.2"})
+    void mastersComeAndGo(String layout, String version) {
+        var base = InitLayout.inCase(
+                layout, cluster.with(c -> c.kubernetes(version).network(Cni.bridge("10.244.0.0/16"))));
         given(base.with(c -> c.masters(masters.get(0))));
         for (int count : List.of(3, 5)) {
             become(base.with(c -> c.masters(masters.subList(0, count))));
@@ -205,8 +215,11 @@ class KeptClusterTest {
                 "the cluster would end");
     }
 
-    @Test
-    void aDeadFounderIsReplacedAndResetWhenItComesBack() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void aDeadFounderIsReplacedAndResetWhenItComesBack(String layout) {
+        layout(layout);
         given(cluster);
         var founder = host(masters.get(0));
         fleet.crash(founder);
@@ -218,8 +231,11 @@ class KeptClusterTest {
     }
 
     @Tag("slow")
-    @Test
-    void aMasterThatDiesInAnUpgradeIsReplaced() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void aMasterThatDiesInAnUpgradeIsReplaced(String layout) {
+        layout(layout);
         given(cluster);
         fleet.failAt(
                 point -> point.host().equals(masters.get(1).name())
@@ -260,16 +276,20 @@ class KeptClusterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {350, 400})
-    void certificatesAreRenewed(int days) {
+    @CsvSource({"init, 350", "external, 350", "external, 400"})
+    void certificatesAreRenewed(String layout, int days) {
+        layout(layout);
         given(cluster);
         fleet.advance(Duration.ofDays(days));
         become(cluster);
         assertEquals(3, done("certs renew").size());
     }
 
-    @Test
-    void hostsAreUpdatedOnceForEachName() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void hostsAreUpdatedOnceForEachName(String layout) {
+        layout(layout);
         given(cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-11"))));
         assertEquals(List.of(), done("script drain"));
         fleet.hosts().forEach(host -> host.write("/run/reboot-required", ""));
@@ -356,8 +376,11 @@ class KeptClusterTest {
         assertTrue(become(cluster).problems().toString().contains("the API is away while the only apiserver restarts"));
     }
 
-    @Test
-    void hostsAndClustersAreReset() {
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "external"})
+    void hostsAndClustersAreReset(String layout) {
+        layout(layout);
         given(cluster);
         refuses(kha.resetHosts(cluster, masters.get(0).name()), "the host is a member of etcd");
         kha.apply(Plan.read(

@@ -46,7 +46,7 @@ class KeptSnapshotTest extends WithSnapshots {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"units", "containers", "stacked", "apart", "binaries"})
+    @ValueSource(strings = {"init", "units", "containers", "stacked", "apart", "binaries"})
     void anUpgradeIsTakenBackByItsSnapshot(String layout) throws IOException {
         build(layout);
         assertEquals(List.of(), kept());

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 
 /** The ways in which a cluster is made, each with three masters and two workers. */
 enum Layout {
+    INIT,
     EXTERNAL,
     DOCKER,
     STACKED,
@@ -29,6 +30,7 @@ enum Layout {
                 .network(Cni.flannel("10.244.0.0/16"))
                 .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         return switch (this) {
+            case INIT -> InitLayout.of(cluster);
             case EXTERNAL, DOCKER -> cluster;
             case STACKED -> cluster.with(c -> c.etcd(Etcd.stacked()));
             case BINARIES ->

@@ -63,7 +63,7 @@ class LostQuorumTest extends WithSnapshots {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"units", "stacked"})
+    @ValueSource(strings = {"init", "units", "stacked"})
     void membersWithoutDataAreOneFinding(String layout) {
         threeMasters(layout);
         for (var member : List.of(host(0), host(1))) {
@@ -79,7 +79,7 @@ class LostQuorumTest extends WithSnapshots {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"units", "stacked", "binaries"})
+    @ValueSource(strings = {"init", "units", "stacked", "binaries"})
     void deadMastersLeaveOneFindingBesideTheirOwn(String layout) {
         threeMasters(layout);
         List.of(host(0), host(1)).forEach(fleet::crash);

@@ -128,7 +128,7 @@ class PoolsTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @EnumSource(names = {"STACKED", "BINARIES"})
+    @EnumSource(names = {"INIT", "STACKED", "BINARIES"})
     void changesReachRunningNodesAndWhatOthersSetStays(Layout layout) {
         var cluster = given(small(layout));
         isGpu(GPU);

@@ -84,10 +84,11 @@ class RehearsalTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"external", "stacked", "binaries", "apart"})
+    @ValueSource(strings = {"init", "external", "stacked", "binaries", "apart"})
     void aGoodBackupPasses(String layout) throws InterruptedException {
         cluster = cluster.with(c -> {
             switch (layout) {
+                case "init" -> InitLayout.set(c);
                 case "stacked" -> c.etcd(Etcd.stacked());
                 case "binaries" -> c.programs(Built.PROGRAMS).binaries(Binaries.units());
                 case "apart" -> c.etcd(Etcd.external().members(Host.of("10.0.0.9")));

@@ -63,6 +63,7 @@ class RepairTest {
                         .endpoint(Endpoint.vip("10.0.0.10")));
         var cluster =
                 switch (layout) {
+                    case "init" -> InitLayout.of(three);
                     case "stacked" -> three.with(c -> c.etcd(Etcd.stacked()));
                     case "binaries" ->
                         three.with(c -> c.binaries(Binaries.units()).programs(Built.PROGRAMS));
@@ -149,7 +150,7 @@ class RepairTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"external", "stacked", "binaries"})
+    @ValueSource(strings = {"init", "external", "stacked", "binaries"})
     void aWorkerMissesAnUpgradeAndGetsPodsOnlyAtTheNewVersion(String layout) {
         var cluster = built(layout);
         barePod();
@@ -197,7 +198,7 @@ class RepairTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"external", "stacked", "binaries"})
+    @ValueSource(strings = {"init", "external", "stacked", "binaries"})
     void aMasterGoesOutAndNothingRisksTheQuorum(String layout, @TempDir Path folder) throws Exception {
         var cluster = built(layout);
         var out = out(cluster, "m1");

@@ -56,7 +56,7 @@ class SnapshotTimerTest extends WithSnapshots {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"containers", "stacked", "apart", "binaries"})
+    @ValueSource(strings = {"init", "containers", "stacked", "apart", "binaries"})
     void aFewAreKept_andOneIsRestored(String layout) {
         build(layout);
         become(planWith(TIMER));

@@ -24,7 +24,7 @@ class SurvivingMemberTest extends WithSnapshots {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @CsvSource({"units,replaced", "containers,left out", "stacked,left out", "stacked,wiped", "binaries,wiped"})
+    @CsvSource({"init,replaced", "units,replaced", "containers,left out", "stacked,left out", "stacked,wiped", "binaries,wiped"})
     void theMessagesLeadToAWholeCluster(String layout, String lost) throws IOException {
         threeMasters(layout);
         var survivor = host(2);

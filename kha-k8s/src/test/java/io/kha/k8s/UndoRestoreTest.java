@@ -73,6 +73,7 @@ class UndoRestoreTest {
         cluster = switch (kind) {
             case "binaries" -> cluster.with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()));
             case "containers" -> cluster.with(c -> c.kubernetes("1.20.2"));
+            case "init" -> InitLayout.of(cluster);
             case "stacked" -> cluster.with(c -> c.etcd(Etcd.stacked()));
             default -> cluster;
         };
@@ -168,7 +169,7 @@ class UndoRestoreTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"units", "containers", "binaries", "stacked"})
+    @ValueSource(strings = {"init", "units", "containers", "binaries", "stacked"})
     void aRestoreIsGivenUpBeforeTheSwapAndUndoneAfterIt(String kind) throws IOException {
         layout(kind);
         var backup = backedUp();
@@ -361,7 +362,7 @@ class UndoRestoreTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"units", "binaries", "stacked"})
+    @ValueSource(strings = {"init", "units", "binaries", "stacked"})
     void aRestoreThatHasServedIsFinishedAndNeverBegunAgain(String kind) throws IOException {
         layout(kind);
         var backup = backedUp();

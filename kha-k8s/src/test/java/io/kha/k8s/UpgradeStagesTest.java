@@ -59,6 +59,7 @@ class UpgradeStagesTest {
                 network: {bridge: 10.244.0.0/16}
                 """.formatted(version));
         cluster = switch (layout) {
+            case "init" -> InitLayout.of(cluster);
             case "stacked" -> cluster.with(c -> c.etcd(Etcd.stacked()));
             case "binaries" -> cluster.with(c -> c.binaries(Binaries.units()));
             case "packages" ->
@@ -120,7 +121,7 @@ class UpgradeStagesTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"external", "stacked", "binaries"})
+    @ValueSource(strings = {"init", "external", "stacked", "binaries"})
     void aHeldPoolIsDrainedOnlyWhenItIsReleased(String layout) {
         build(layout, "1.32.3");
         var held = holding("1.34.3").with(c -> c.maintenance(m -> m.upgradeThrough(List.of("1.33.4"))));
@@ -188,7 +189,7 @@ class UpgradeStagesTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"external", "binaries"})
+    @ValueSource(strings = {"init", "external", "binaries"})
     void anInterruptedStageIsFinishedFirst(String layout) {
         build(layout, "1.32.3");
         var target = at("1.34.3");
@@ -219,7 +220,7 @@ class UpgradeStagesTest {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @ValueSource(strings = {"external", "stacked", "binaries", "packages"})
+    @ValueSource(strings = {"init", "external", "stacked", "binaries", "packages"})
     void aClusterGoesBackByAPatchRelease(String layout) {
         build(layout, "1.32.3");
         says(kha.plan(at("1.31.9")).errors(), "no way back");

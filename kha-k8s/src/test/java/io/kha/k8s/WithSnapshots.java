@@ -62,6 +62,7 @@ abstract class WithSnapshots {
     void define(String layout) {
         switch (layout) {
             case "containers" -> cluster = cluster.with(c -> c.kubernetes("1.20.2"));
+            case "init" -> cluster = InitLayout.of(cluster);
             case "stacked" -> cluster = cluster.with(c -> c.etcd(Etcd.stacked()));
             case "apart" -> cluster = cluster.with(c -> c.etcd(Etcd.external("10.0.0.5")));
             case "binaries" ->
