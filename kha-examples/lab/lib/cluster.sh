@@ -54,15 +54,15 @@ cluster_up() {
         say "booting $(all_nodes | paste -sd' ') ..."
         local began=$SECONDS
         mapfile -t nodes < <(all_nodes)
-        boot_together "${nodes[@]}"
+        together node_boot "${nodes[@]}"
         say "booted in $((SECONDS - began)) s"
     fi
     say "up: $masters masters, $workers workers, Kubernetes $version, $runtime, $family. Next: $0 status; eval \"\$($0 env)\""
 }
 
-boot_together() { # NODE..
+together() { # node_boot|node_reboot NODE..
     local node process processes=() failed=0
-    for node; do node_boot "$node" & processes+=($!); done
+    for node in "${@:2}"; do "$1" "$node" & processes+=($!); done
     for process in "${processes[@]}"; do wait "$process" || failed=1; done
     [ $failed = 0 ] || fail "not every node came up"
 }

@@ -124,6 +124,7 @@ node_start() {
 node_run() {
     while if is_vm "$1"; then vm_run "$1"; else container_run "$1"; fi; do
         rm -f "$(node_folder "$1")/booted"
+        cgroup_remove "$1" # a kubelet would look for the container of each old cgroup, for three seconds
         unplug "$1"
         plug "$1" &
     done

@@ -62,7 +62,7 @@ site_kubernetes() {
     # containerd asks for a pause image of its own choice.
     pairs+=("$from/images/pause.tar" "$("$(part sid containerd)/usr/bin/containerd" config default | grep -om 1 'pause:[0-9.]*')")
     site_nginx "$from/images/nginx.tar" "$site/nginx"
-    registry_push "${pairs[@]}" "$site/nginx.tar" library/nginx:1.28
+    registry_push "${pairs[@]}" "$site/nginx.tar" library/nginx:1.28 "$from/images/busybox.tar" busybox:1
     rm "$site/nginx.tar"
 }
 
@@ -156,9 +156,9 @@ site_on() {
         LAB_SITE_VERSIONS "$(cat "$site"/versions* | paste -sd, | sed 's/,/, /g')"
 }
 
-# lab_strip: no node has a container runtime afterwards. Until a node restarts, its units find the lab's runc before one that is installed later.
+# lab_strip: no node has a container runtime afterwards. Its units find the lab's runc before one that is installed later.
 lab_strip() {
-    local node
+    local node path=/usr/lib/kha-lab/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
     for node in $(all_nodes); do
         ! is_vm "$node" || continue # it has none, and needs no other runc than a host's
         [ "$family" = redhat ] || node_ssh "$node" 'set -e; systemctl disable --quiet --now containerd
@@ -167,7 +167,10 @@ lab_strip() {
             rm -rf /etc/containerd /run/containerd /var/lib/containerd/* /usr/lib/systemd/system/containerd.service; systemctl daemon-reload' </dev/null
         # shellcheck disable=SC2016  # for the node's shell
         sed 's|^real=.*|real=$(PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin; command -v runc)|' "$lab_home/files/runc" |
-            node_ssh "$node" 'mkdir -p /usr/lib/kha-lab/bin && cat >/usr/lib/kha-lab/bin/runc && chmod +x /usr/lib/kha-lab/bin/runc &&
-                systemctl set-environment PATH=/usr/lib/kha-lab/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+            node_ssh "$node" 'mkdir -p /usr/lib/kha-lab/bin && cat >/usr/lib/kha-lab/bin/runc && chmod +x /usr/lib/kha-lab/bin/runc'
+        # A boot forgets set-environment, and a power cut loses what is not synced.
+        printf '[Manager]\nDefaultEnvironment=PATH=%s\n' "$path" |
+            node_ssh "$node" "mkdir -p /etc/systemd/system.conf.d && cat >/etc/systemd/system.conf.d/kha-lab.conf && systemctl set-environment PATH=$path"
+        disk_flush "$node"
     done
 }

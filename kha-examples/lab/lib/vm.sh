@@ -69,7 +69,7 @@ vm_selinux() {
     # shellcheck disable=SC2064 # the variable is gone by then
     (trap "umount '$root'" EXIT; long "installing NetworkManager and SELinux" fill_selinux "$1" "$root")
     echo security=selinux >"$(node_folder "$1")/kernel-options"
-    boot_together "$1"
+    together node_boot "$1"
 }
 
 fill_selinux() { # NODE ROOT
