@@ -21,22 +21,22 @@ class BundleOnHostsTest {
         var versions = List.of(lab.get("LAB_VERSION"), lab.get("KHA_LAB_UPGRADES"));
         var user = new Newcomer(home, versions.toArray(String[]::new));
         var chart = "addons: {install: [{name: web, repository: \"%s/charts\", chart: web, version: 1.0.0}]}\n"
-                .formatted(user.site("LAB_SITE"));
+                .formatted(user.site.get("LAB_SITE"));
         for (var version : versions) {
-            user.write("cluster.yaml", user.definition(version) + chart + user.labsLines());
+            user.write("cluster.yaml", user.definition(version) + chart + user.site.lines());
             user.types("kha bundle " + version + ".bundle");
         }
 
         new LabScript().site("off");
-        for (var server : List.of(user.site("LAB_SITE"), user.site("LAB_REGISTRY"))) {
+        for (var server : List.of(user.site.get("LAB_SITE"), user.site.get("LAB_REGISTRY"))) {
             assertFalse(
                     Command.run(List.of("curl", "-s", "--noproxy", "*", server)).ok(), server + " still answers");
         }
         user.types("rm -r .cache/kha");
 
         for (var version : versions) {
-            var bundle = "downloads: {bundle: %s.bundle, %s}\n".formatted(version, user.labsBuilds());
-            user.write("cluster.yaml", user.definition(version) + chart + bundle + Newcomer.LABS_KERNEL);
+            var bundle = "downloads: {bundle: %s.bundle, %s}\n".formatted(version, user.site.builds());
+            user.write("cluster.yaml", user.definition(version) + chart + bundle + LabSite.LABS_KERNEL);
             user.types("kha apply");
             user.hasCluster(version);
             assertEquals(

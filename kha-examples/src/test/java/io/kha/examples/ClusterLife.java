@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.Definition;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
@@ -23,7 +24,9 @@ import io.kubernetes.client.openapi.apis.AppsV1Api;
 import io.kubernetes.client.openapi.apis.CoreV1Api;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -35,7 +38,8 @@ import java.util.stream.Stream;
 
 /**
  * The life of a cluster, on real or on simulated hosts: built, upgraded, a setting changed, a worker leaves, backed up, restored, its
- * authority rotated, reset. An application and its Secret outlast all but the reset.
+ * authority rotated, reset. An application and its Secret outlast all but the reset. Hosts that got their container
+ * runtime from kha are also rebooted.
  */
 final class ClusterLife {
     static final String TEXT = "still here";
@@ -63,7 +67,8 @@ final class ClusterLife {
                   containers:
                   - name: httpd
                     image: kha.lab/busybox:1
-                    command: [busybox, httpd, -f, -p, "80", -h, /www]
+                    # As process 1, httpd would ignore SIGTERM and hold a reboot up.
+                    command: [busybox, sh, -c, "trap exit TERM; busybox httpd -f -p 80 -h /www & wait"]
                     ports: [{containerPort: 80}]
                     volumeMounts: [{name: web, mountPath: /www}]
                   volumes: [{name: web, secret: {secretName: web}}]
@@ -79,6 +84,9 @@ final class ClusterLife {
         Transport transport();
 
         String file(String host, String path);
+
+        /** Restarts these hosts at once. */
+        void reboot(List<Host> hosts);
 
         /** Asserts that nothing of the cluster is left on a host. */
         void isBare(String host);
@@ -110,15 +118,18 @@ final class ClusterLife {
     /**
      * Lives the life and returns its plans in their order, each under the name of its stage.
      *
-     * @param first the hosts, at least two of them workers, and the release at the start
+     * @param first the cluster at the start, with at least two workers
      * @param next the same with the next minor release
      * @param backup where the backup may be written
      */
-    static Map<String, Plan> live(Machines machines, Lab first, Lab next, Path backup) {
+    static Map<String, Plan> live(Machines machines, Cluster first, Cluster next, Path backup) {
         try (var kha = Kha.over(machines.transport())) {
-            var life = new ClusterLife(kha, machines, defined(first));
+            var life = new ClusterLife(kha, machines, first);
             life.build();
-            life.become("upgraded", defined(next));
+            if (first.downloads().isPresent()) {
+                life.reboot();
+            }
+            life.become("upgraded", next);
             life.changeASetting();
             life.letAWorkerLeave();
             life.backUpAndRestore(Backup.at(backup).encrypted(Secret.of("a passphrase for one test")));
@@ -128,17 +139,32 @@ final class ClusterLife {
         }
     }
 
-    private static Cluster defined(Lab lab) {
+    /** An external etcd and a VIP, on the hosts' own container runtime, with programs and images from the lab's folders. */
+    static Cluster external(Lab lab) {
         var busybox = Path.of(lab.get("LAB_IMAGES"), "busybox.tar");
         var cluster = lab.env().containsKey("LAB_RPM") ? lab.rpms(lab.cluster()) : lab.cluster();
         return cluster.with(c -> c.images(i -> i.archives(
                 Stream.concat(i.archives().stream(), Stream.of(busybox)).toArray(Path[]::new))));
     }
 
+    /** The file that {@code kha init} writes, with further lines. */
+    static Cluster ofInit(String lines) throws IOException {
+        var written = Files.readString(Path.of("../kha-cli/src/main/resources/io/kha/cli/cluster.yaml"));
+        return Definition.parse(written + lines);
+    }
+
     private void build() {
         apply("built", kha.plan(cluster));
         ask(api -> Application.deploy(api, APPLICATION));
         identities = identities();
+        isWell();
+    }
+
+    private void reboot() {
+        System.out.println("\n== rebooted");
+        machines.reboot(cluster.hosts());
+        // Until the pods run again, the API has their state from before the reboot.
+        machines.serve(cluster.hosts());
         isWell();
     }
 

@@ -14,9 +14,9 @@ class DownloadsOnHostsTest {
     void oneCommandMakesAHealthyCluster(@TempDir Path home) throws IOException, InterruptedException {
         var version = Lab.ofThisProcess().get("LAB_VERSION");
         var user = new Newcomer(home, version);
-        user.write("cluster.yaml", user.definition(version) + user.labsLines());
+        user.write("cluster.yaml", user.definition(version) + user.site.lines());
         user.types("kha apply");
         user.hasCluster(version);
-        user.usedSiteAndRegistry();
+        user.site.usedSiteAndRegistry();
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The file of {@code kha init} on three masters and two workers. Only addresses and the version are replaced, and it gets {@linkplain
- * Newcomer#labsLines the lab's three lines}. The upgrade goes to {@code KHA_LAB_UPGRADES}.
+ * LabSite#lines the lab's three lines}. The upgrade goes to {@code KHA_LAB_UPGRADES}.
  */
 @Tag("proof")
 @Tag("kept")
@@ -33,7 +33,7 @@ class InitOnHostsTest {
                         .replaceFirst(
                                 "(?m)^workers: .*",
                                 "workers: [" + lab.get("LAB_WORKERS").replace(" ", ", ") + "]")
-                + user.labsLines();
+                + user.site.lines();
         for (var version : new String[] {lab.get("LAB_VERSION"), later}) {
             user.write("cluster.yaml", definition.replaceFirst("(?m)^kubernetes: .*", "kubernetes: " + version));
             user.types("kha apply");
@@ -50,6 +50,6 @@ class InitOnHostsTest {
         assertFalse(kept.contains("configmap/later"), kept);
         user.hasCluster(later);
         user.types("kha verify --deep");
-        user.usedRegistry();
+        user.site.usedRegistry();
     }
 }

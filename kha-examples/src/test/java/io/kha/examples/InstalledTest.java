@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What bin/release has made, used by an ordinary user of the lab's one worker, which has no Java. */
 @Tag("proof")
@@ -46,9 +45,9 @@ class InstalledTest {
 
     /** Simulated hosts need neither SSH, nor TLS, nor downloads of the runtime. */
     @Test
-    void package_buildsARealCluster(@TempDir Path unused) throws IOException {
+    void package_buildsARealCluster() throws IOException {
         var version = lab.get("LAB_VERSION");
-        var labsLines = new Newcomer(unused, version).labsLines();
+        var labsLines = new LabSite(version).lines();
         types("sudo apt-get install -y ./release/kha_*.deb && mkdir -p .ssh");
         writes(".ssh/id_ed25519", Files.readString(Path.of(lab.get("LAB_KEY"))));
         writes(".ssh/known_hosts", Files.readString(Path.of(lab.get("LAB_KNOWN_HOSTS"))));

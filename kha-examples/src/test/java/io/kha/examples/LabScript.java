@@ -23,9 +23,9 @@ final class LabScript {
         run("wipe", host);
     }
 
-    /** An ordinary restart. */
-    void reboot(String host) {
-        run("reboot", host);
+    /** An ordinary restart of all at once. */
+    void reboot(String... hosts) {
+        run(Stream.concat(Stream.of("reboot"), Stream.of(hosts)).toArray(String[]::new));
     }
 
     void cut(String host) {

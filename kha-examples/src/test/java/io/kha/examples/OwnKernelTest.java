@@ -124,7 +124,7 @@ class OwnKernelTest {
                 "cluster.yaml",
                 user.definition(version)
                         + "mastersRunPods: true\n"
-                        + user.labsMirrors()
+                        + user.site.mirrors()
                         + "kubeadm: {ignorePreflight: [SystemVerification], kubeProxy: {mode: " + mode
                         + ", conntrack: {maxPerCore: 0, min: 0}}}\n");
     }

@@ -26,6 +26,11 @@ record RealHosts(OnTheLab test) implements ClusterLife.Machines {
     }
 
     @Override
+    public void reboot(List<Host> hosts) {
+        test.script.reboot(hosts.stream().map(Host::name).toArray(String[]::new));
+    }
+
+    @Override
     public void isBare(String host) {
         test.isBare(host);
     }

@@ -11,6 +11,7 @@ class RhelLifeTest extends OnTheLab {
 
     @Test
     void theApplicationOutlastsEveryStage() {
-        ClusterLife.live(new RealHosts(this), lab, labAt(Version.parse(lab.get("KHA_LAB_UPGRADES"))), file("backup"));
+        var next = labAt(Version.parse(lab.get("KHA_LAB_UPGRADES")));
+        ClusterLife.live(new RealHosts(this), ClusterLife.external(lab), ClusterLife.external(next), file("backup"));
     }
 }

@@ -2,6 +2,7 @@ package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Version;
@@ -32,7 +33,7 @@ final class SimulatedLab implements ClusterLife.Machines {
     private static final String PROGRAMS =
             "kubeadm kubelet kubectl crictl etcd etcdctl cni/bridge cni/host-local cni/loopback cni/portmap";
     private static final String PACKAGES =
-            "containerd runc keepalived nginx-light libnginx-mod-stream haproxy conntrack ethtool socat ebtables ipset ipvsadm"
+            "keepalived nginx-light libnginx-mod-stream haproxy conntrack ethtool socat ebtables ipset ipvsadm"
                     + " iptables nftables openssl curl ca-certificates kmod";
 
     private final SimulatedFleet fleet;
@@ -43,6 +44,13 @@ final class SimulatedLab implements ClusterLife.Machines {
             for (var name : PACKAGES.split(" ")) {
                 host.install(name, "*");
             }
+        }
+    }
+
+    private void installContainerd() {
+        for (var host : fleet.hosts()) {
+            host.install("containerd", "*");
+            host.install("runc", "*");
             host.write("/etc/containerd/config.toml", "version = 3\n");
             host.link(
                     "/etc/systemd/system/multi-user.target.wants/containerd.service",
@@ -51,12 +59,19 @@ final class SimulatedLab implements ClusterLife.Machines {
         }
     }
 
-    /** Lives a {@link ClusterLife} on hosts like those of these variables, with its files in the folder. */
-    static Map<String, Plan> life(Map<String, String> hosts, Version first, Version next, Path folder)
+    /** Lives a {@link ClusterLife} on hosts without a container runtime. */
+    static Map<String, Plan> life(Cluster first, Cluster next, Path folder) {
+        return ClusterLife.live(new SimulatedLab(first.hosts()), first, next, folder.resolve("backup"));
+    }
+
+    /** Lives it with {@link ClusterLife#external} on hosts like those of these variables, with its files in the folder. */
+    static Map<String, Plan> externalLife(Map<String, String> hosts, Version first, Version next, Path folder)
             throws IOException {
-        var lab = release(hosts, first, folder);
+        var cluster = ClusterLife.external(release(hosts, first, folder));
+        var machines = new SimulatedLab(cluster.hosts());
+        machines.installContainerd();
         return ClusterLife.live(
-                new SimulatedLab(lab.cluster().hosts()), lab, release(hosts, next, folder), folder.resolve("backup"));
+                machines, cluster, ClusterLife.external(release(hosts, next, folder)), folder.resolve("backup"));
     }
 
     private static Lab release(Map<String, String> hosts, Version version, Path folder) throws IOException {
@@ -107,6 +122,12 @@ final class SimulatedLab implements ClusterLife.Machines {
     @Override
     public String file(String host, String path) {
         return fleet.host(host).text(path);
+    }
+
+    @Override
+    public void reboot(List<Host> hosts) {
+        hosts.forEach(host -> fleet.crash(fleet.host(host.name())));
+        hosts.forEach(host -> fleet.boot(fleet.host(host.name())));
     }
 
     @Override

@@ -24,7 +24,7 @@ class StagesOnHostsTest {
         var versions = (lab.version() + " " + lab.get("KHA_LAB_UPGRADES")).split(" ", -1);
         var user = new Newcomer(home, versions);
         var first = user.definition(versions[0])
-                + user.labsLines()
+                + user.site.lines()
                 + "maintenance: {upgradeThrough: [%s]}\npools: [{name: storage, hosts: [%s], holdVersion: true}]\n"
                         .formatted(versions[1], lab.cluster().workers().get(1).address());
         if (lab.inLayout().binaries().isPresent()) {

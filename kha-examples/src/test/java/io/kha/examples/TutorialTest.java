@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Does what docs/tutorial.md says, on three masters and two workers. Only addresses and versions are replaced, and the definition gets
- * {@linkplain Newcomer#labsLines the lab's three lines}. The upgrade goes to {@code KHA_LAB_UPGRADES}.
+ * {@linkplain LabSite#lines the lab's three lines}. The upgrade goes to {@code KHA_LAB_UPGRADES}.
  */
 @Tag("proof")
 @Tag("kept")
@@ -23,7 +23,7 @@ class TutorialTest {
     @Test
     void runsAsItIsWritten(@TempDir Path home) throws IOException, InterruptedException {
         var user = new Newcomer(home, lab.get("LAB_VERSION"), lab.get("KHA_LAB_UPGRADES"));
-        var labsLines = user.labsLines();
+        var labsLines = user.site.lines();
         var exports = new StringBuilder();
         var notPrinted = new ArrayList<String>();
         for (var action : Tutorial.actions(inTheLab(Tutorial.page()))) {
@@ -39,7 +39,7 @@ class TutorialTest {
             }
         }
         user.hasCluster(lab.get("KHA_LAB_UPGRADES"));
-        user.usedSiteAndRegistry();
+        user.site.usedSiteAndRegistry();
         assertEquals(List.of(), notPrinted, "the page shows these lines");
     }
 
