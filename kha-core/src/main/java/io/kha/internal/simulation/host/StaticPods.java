@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The static pods of one host: manifests that its kubelet runs. Guarded by the fleet's lock. */
 public final class StaticPods {
@@ -24,6 +26,7 @@ public final class StaticPods {
             List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
     private final Map<String, List<Launch>> read = new HashMap<>();
+    private final Map<String, List<JsonNode>> trees = new HashMap<>();
 
     /** The containers of all manifests; none unless the kubelet runs. */
     public List<Launch> launches(SimulatedHost host) {
@@ -47,13 +50,20 @@ public final class StaticPods {
     }
 
     List<Launch> defined(SimulatedHost host) {
-        var all = new ArrayList<Launch>();
-        for (var path : host.below(FOLDER)) {
-            if (path.endsWith(".yaml")) {
-                all.addAll(read.computeIfAbsent(host.text(path), StaticPods::parse));
-            }
-        }
-        return all;
+        return texts(host).flatMap(text -> read.computeIfAbsent(text, StaticPods::parse).stream()).toList();
+    }
+
+    /** The manifest of the pod with this name. Do not change it. */
+    public @Nullable JsonNode manifest(SimulatedHost host, String name) {
+        return texts(host)
+                .flatMap(text -> trees.computeIfAbsent(text, YamlTrees::ifReadable).stream())
+                .filter(pod -> pod.path("metadata").path("name").asText().equals(name) && pod.path("spec").isObject())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Stream<String> texts(SimulatedHost host) {
+        return host.below(FOLDER).stream().filter(path -> path.endsWith(".yaml")).map(host::text);
     }
 
     private static List<Launch> parse(String manifest) {

@@ -2,20 +2,14 @@ package io.kha.internal.simulation.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Json;
-import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.internal.util.YamlTrees;
-import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * Gives answers the form that the official client requires. What it adds is not stored, because saved plans have the digests of
- * snapshots. Called with the fleet's lock held.
- */
-public record ClientAnswers(SimulatedFleet fleet) {
+/** What the official client requires of answers besides the stored objects: their kinds, a Status, a Scale and the version. */
+public final class ClientAnswers {
     private static final Pattern OBJECTS = Pattern.compile("/(api|apis/[^/]+)/[^/]+/.+");
 
     /** The resources whose deletion is answered with the object. All others give a Status. */
@@ -37,7 +31,9 @@ public record ClientAnswers(SimulatedFleet fleet) {
             "volumeattachments",
             "volumeattributesclasses");
 
-    public ApiAnswer read(String text, ApiAnswer answer) {
+    private ClientAnswers() {}
+
+    public static ApiAnswer read(String text, ApiAnswer answer) {
         if (text.startsWith("/version")) {
             var version = Json.read(answer.body()).put("compiler", "gc").put("platform", "linux/amd64");
             version.put("buildDate", "")
@@ -60,7 +56,7 @@ public record ClientAnswers(SimulatedFleet fleet) {
         };
     }
 
-    public ApiAnswer change(ApiVerbs verbs, String method, String text, String contentType, String body) {
+    public static ApiAnswer change(ApiVerbs verbs, String method, String text, String contentType, String body) {
         var path = ApiPath.of(text);
         if (method.equals("PUT") && path.sub().equals("scale")) {
             var patch = Json.object();
@@ -74,39 +70,11 @@ public record ClientAnswers(SimulatedFleet fleet) {
                 : read(text, answer);
     }
 
-    private ObjectNode whole(ApiPath path, ObjectNode answer) {
+    private static ObjectNode whole(ApiPath path, ObjectNode answer) {
         var isList = !answer.path("metadata").has("name") && answer.has("items");
         ApiKinds.kind(path.resource()).ifPresent(kind -> answer.put("apiVersion", path.apiVersion())
                 .put("kind", isList ? kind + "List" : kind));
-        for (var object : isList ? answer.path("items") : Set.of(answer)) {
-            if (path.resource().equals("daemonsets") && object.path("status") instanceof ObjectNode status) {
-                status.put(
-                        "numberMisscheduled", status.path("numberMisscheduled").asInt());
-            }
-            var component = object.at("/metadata/labels/component").asText();
-            if (object.at("/metadata/annotations").has(Controllers.MIRROR)
-                    && object.path("spec") instanceof ObjectNode spec) {
-                fromManifest(component, spec);
-            }
-        }
         return answer;
-    }
-
-    /** Gives a static pod the spec of its file on its node. */
-    private void fromManifest(String name, ObjectNode spec) {
-        fleet.hosts().stream()
-                .filter(host -> host.name().equals(spec.path("nodeName").asText()))
-                .flatMap(host -> host.below(StaticPods.FOLDER).stream()
-                        .filter(file -> file.endsWith(".yaml"))
-                        .map(host::text))
-                .flatMap(text -> YamlTrees.ifReadable(text).stream())
-                .filter(pod -> pod.at("/metadata/name").asText().equals(name)
-                        && pod.path("spec").isObject())
-                .findFirst()
-                .ifPresent(pod -> spec.setAll((ObjectNode) pod.path("spec")));
-        if (!spec.has("containers")) { // the node is silent, and has lost the file
-            spec.putArray("containers").addObject().put("name", name);
-        }
     }
 
     private static ObjectNode scale(ObjectNode workload) {

@@ -261,7 +261,6 @@ public final class Controllers {
                             .filter(component -> !component.isEmpty())
                             .toList();
             for (var name : names) {
-
                 boolean up = !name.equals("kube-apiserver")
                         || ApiServers.in(fleet).all().stream()
                                 .anyMatch(s -> s.host().name().equals(node));
@@ -269,6 +268,12 @@ public final class Controllers {
                 pod.withObject("/metadata").put("name", name + "-" + node).put("namespace", "kube-system");
                 pod.withObject("/metadata/labels").put("component", name).put("tier", "control-plane");
                 pod.withObject("/metadata/annotations").put(MIRROR, StaticPods.hash(name, node));
+                var reported = alive(node)
+                        ? HostParts.of(fleet.host(node)).pods.manifest(fleet.host(node), name)
+                        : objects.get("pods", "kube-system", name + "-" + node);
+                if (reported != null) {
+                    pod.set("spec", reported.path("spec").deepCopy());
+                }
                 pods.put(key(pod), running(pod, node, up && alive(node)));
             }
         }

@@ -61,6 +61,7 @@ final class Replicas {
                 .put("desiredNumberScheduled", wanted)
                 .put("currentNumberScheduled", there)
                 .put("updatedNumberScheduled", there)
+                .put("numberMisscheduled", 0)
                 .put("numberAvailable", ready)
                 .put("numberReady", ready);
         objects.put(Controllers.path("apps/v1", "daemonsets", set), next);

@@ -168,10 +168,9 @@ public final class SimulatedApi extends BatchingConnection {
         if (path.matches(".*[?&](watch|follow)=(true|1).*")) {
             throw new IllegalStateException("the simulated API supports no watches: read the objects again instead");
         }
-        var client = new ClientAnswers(fleet);
         var answer = method.equals("GET")
-                ? client.read(path, get(server(), path))
-                : client.change(verbs(), method, path, contentType, body);
+                ? ClientAnswers.read(path, get(server(), path))
+                : ClientAnswers.change(verbs(), method, path, contentType, body);
         shared.changed();
         return answer;
     }
