@@ -4,7 +4,10 @@
 db=$1/restored/member/snap/db
 # Each read is an assignment of its own, so that one that fails ends the script before it writes to a wrong place.
 number() { od -An -t "u$2" -j "$1" -N "$2" "$db"; }
+leave() { echo "$db $1; any alarm stays, and the write at the end of the restore will show it" && exit 0; }
 
+format=$(number 16 8)
+((format == 0x2ed0cdaed)) || leave 'is not in version 2 of the bbolt format' # the version, and the magic number
 size=$(number 24 4)
 first=$(number 64 8)
 second=$(number $((size + 64)) 8)
@@ -19,8 +22,5 @@ length=$(number $((page * size + 24)) 4)
 key=$((page * size + 16 + offset))
 name=$(od -An -t x1 -j $key -N 5 "$db")
 root=$(number $((key + 5)) 8)
-[[ $length -eq 5 && $name = ' 61 6c 61 72 6d' && $root -eq 0 ]] || {
-  echo "$db has no small bucket of alarms; any alarm stays, and the write at the end of the restore will show it"
-  exit 0
-}
+[[ $length -eq 5 && $name = ' 61 6c 61 72 6d' && $root -eq 0 ]] || leave 'has no small bucket of alarms'
 dd if=/dev/zero of="$db" bs=1 seek=$((key + 5 + 16 + 10)) count=2 conv=notrunc,fsync status=none # the number of its entries
