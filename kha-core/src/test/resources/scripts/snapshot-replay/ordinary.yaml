@@ -20,6 +20,8 @@ helpers: |
     while [ -d /proc/$$ ]; do read -rt 0.05 <>/dev/idle; done
   }
 answers:
+  isolated etcd --version: |
+    printf '%s\n' 'etcd Version: 3.6.4' 'Git SHA: 5400cdc'
   isolated etcd --data-dir=/var/lib/kha/snapshot-1f/copy * --force-new-cluster: |
     od -An -v -tx1 -w64 copy/member/wal/0-0.wal >/state/replayed
     serve 'ready to serve client requests'
@@ -29,6 +31,7 @@ answers:
   isolated etcdctl --endpoints=unix://client:0 --dial-timeout=60s get /registry/minions/ *: etcd_runs && node_keys
 calls:
   - df -Pk /var/lib/kha
+  - isolated etcd --version
   - isolated etcd * --quota-backend-bytes=2147483651
   - etcd-log *
   - isolated etcd * --force-new-cluster

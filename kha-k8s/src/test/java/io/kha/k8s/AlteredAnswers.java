@@ -1,6 +1,7 @@
 package io.kha.k8s;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.testing.SimulatedFleet;
@@ -24,32 +25,42 @@ final class AlteredAnswers {
     /** Plans a cluster while each text that a command prints or the API returns goes through a function. */
     static Plan plan(
             SimulatedFleet fleet, Cluster cluster, BiFunction<Read<?>, String, String> alter, String... absent) {
-        try (var kha = Kha.over(around(Transport.class, fleet, alter), o -> o.executor(Runnable::run))) {
+        try (var kha = kha(fleet, (host, read, answer) -> answer(answer, text -> alter.apply(read, text)))) {
             return kha.plan(cluster, absent);
         }
     }
 
-    private static <T> T around(Class<T> type, T target, BiFunction<Read<?>, String, String> alter) {
+    /** Gives the answer in place of the simulated one. The host's name is empty for the API. */
+    interface Alter {
+        Object apply(String host, Read<?> read, Object answer);
+    }
+
+    static Kha kha(SimulatedFleet fleet, Alter alter) {
+        return Kha.over(around(Transport.class, fleet, "", alter), o -> o.executor(Runnable::run));
+    }
+
+    private static <T> T around(Class<T> type, T target, String host, Alter alter) {
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     try {
-                        return altered(method.invoke(target, arguments), alter);
+                        var name = arguments != null && arguments[0] instanceof Host given ? given.name() : host;
+                        return altered(method.invoke(target, arguments), name, alter);
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
                     }
                 }));
     }
 
-    private static Object altered(Object result, BiFunction<Read<?>, String, String> alter) {
+    private static Object altered(Object result, String host, Alter alter) {
         if (result instanceof Optional<?> optional) {
-            return optional.map(value -> altered(value, alter));
+            return optional.map(value -> altered(value, host, alter));
         }
         if (result instanceof Connection connection) {
-            return around(Connection.class, connection, alter);
+            return around(Connection.class, connection, host, alter);
         }
         if (result instanceof Reply reply) {
             var answers = new HashMap<>(reply.answers());
-            answers.replaceAll((read, answer) -> answer(answer, text -> alter.apply(read, text)));
+            answers.replaceAll((read, answer) -> alter.apply(host, read, answer));
             return new Reply(reply.results(), answers);
         }
         return result;

@@ -1,11 +1,18 @@
 package io.kha.k8s;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +95,55 @@ class SurvivingMemberTest extends WithSnapshots {
                 refusal(() -> kha.backup(cluster, newFile(), host(0).name())));
         assertThrows(IllegalArgumentException.class, () -> kha.backup(cluster, newFile(), host(5).name()));
         kha.backup(cluster, newFile(), host(2).name());
+    }
+
+    @Test
+    void theNewerOfTwoRealWalsIsTakenAndAnUnreadableOneIsNotPassedOver() throws IOException {
+        threeMasters("units");
+        List.of(host(1), host(2)).forEach(host -> host.stop("kha-etcd.service"));
+        fleet.crash(host(0));
+        kha.close();
+        kha = AlteredAnswers.kha(
+                fleet,
+                (host, read, answer) ->
+                        read instanceof Read.Command command && command.argv().contains("etcd-log")
+                                ? executed(command, folder.resolve(host))
+                                : answer);
+        Runnable fromOlder = () -> kha.backup(cluster, newFile(), host(1).name());
+        try (var files = Files.walk(Path.of("../kha-core/src/test/resources/wal"))) {
+            var olders = files.filter(file -> file.toString().endsWith("-older.wal")).toList();
+            assertFalse(olders.isEmpty());
+            for (var older : olders) {
+                giveWal(1, Files.readAllBytes(older));
+                giveWal(2, Files.readAllBytes(Path.of(older.toString().replace("-older", ""))));
+                says("ip-10-0-0-3 has newer data than ip-10-0-0-2", refusal(fromOlder));
+                kha.backup(cluster, newFile(), host(2).name());
+            }
+        }
+        giveWal(2, new byte[512]);
+        says("cannot read the WAL of ip-10-0-0-3, which may have the newest data (0.wal, byte 0", refusal(fromOlder));
+        host(2).delete("/var/lib/etcd/member");
+        fromOlder.run();
+    }
+
+    private void giveWal(int member, byte[] bytes) throws IOException {
+        var wal = Files.createDirectories(folder.resolve(host(member).name() + "/wal"));
+        Files.write(wal.resolve("0.wal"), bytes);
+    }
+
+    /** Runs the read on this machine, for another member's folder. */
+    private static CommandAnswer executed(Read.Command read, Path member) {
+        var argv = new ArrayList<>(read.argv());
+        argv.set(argv.size() - 1, member.toString());
+        try {
+            var process = new ProcessBuilder(argv).start().onExit().join();
+            return new CommandAnswer(
+                    process.exitValue(),
+                    new String(process.getInputStream().readAllBytes(), UTF_8),
+                    new String(process.getErrorStream().readAllBytes(), UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

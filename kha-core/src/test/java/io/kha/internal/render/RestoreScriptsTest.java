@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoreScriptsTest {
     private static final String HELPERS = """
             ip link set lo up
-            export ETCDCTL_API=3
+            etcdctl version >log 2>&1 || export ETCDCTL_API=3 # needed before 3.4; 3.6 warns of it
             start() { etcd --data-dir data "$@" >>log 2>&1 & running=$!; for _ in $(seq 300); do etcdctl get key >/dev/null 2>&1 && return; sleep 0.1; done; cat log; false; }
             stop() { kill $running; wait $running || true; }
             kha() { bash "$1.sh" "$1" "$PWD/data" "${@:2}"; }

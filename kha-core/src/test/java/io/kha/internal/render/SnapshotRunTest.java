@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SnapshotRunTest {
     private static final String THREE = """
         ip link set lo up
-        export ETCDCTL_API=3
         for i in 1 2 3; do
           etcd --name m$i --data-dir m$i --listen-peer-urls http://127.0.0.1:238$i --initial-advertise-peer-urls http://127.0.0.1:238$i \\
             --listen-client-urls http://127.0.0.1:237$i --advertise-client-urls http://127.0.0.1:237$i --backend-batch-interval 1h \\

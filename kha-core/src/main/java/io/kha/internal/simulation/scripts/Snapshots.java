@@ -107,7 +107,7 @@ final class Snapshots {
                 .flatMap(cluster -> etcd.logEnd(cluster, host, member)
                         .map(index -> Program.ok("2 " + index + " 2 " + index + " 0 0 0.wal\n"
                                 + Long.toUnsignedString(cluster.id) + "\n")))
-                .orElseGet(() -> Program.failed(2, "cd: can't cd to " + member + "/wal"));
+                .orElseGet(() -> Program.failed(1, "cd: can't cd to " + member + "/wal"));
     }
 
     static void save(SimulatedHost host, String folder, EtcdCluster cluster) {

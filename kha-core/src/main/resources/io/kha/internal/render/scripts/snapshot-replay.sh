@@ -61,6 +61,11 @@ commit_all() {
   printf '%b' "$(printf '\\x%02x' "${frame[@]}")" | dd "of=$copy/member/wal/$file" bs=1 "seek=$offset" conv=notrunc status=none
 }
 
+# Before a new minor version is added here, `bin/proof etcd-survivor` has to pass with it.
+version=$("${isolated[@]}" etcd --version)
+[[ $version = *'etcd Version: 3.'[0-7].* ]] ||
+  fail "kha knows the WAL of etcd 3.0 to 3.7, and could lose writes from $member (${version%%$'\n'*}): make this backup with a newer kha"
+
 # The database first: the log may be ahead of it, but not behind.
 cp -rL "$member/snap" "$copy/member/"
 mkdir "$copy/member/wal"
