@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.PlannedOp;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.shell.Words;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -44,7 +45,7 @@ final class PlannedOps {
         } else if (op instanceof Op.Exec e) {
             return shown("run", op, Map.of("argv", Words.quote(e.argv()), "unit", e.run() == null ? "" : e.run()));
         } else if (op instanceof Op.Await a) {
-            return shown("await", op, Map.of("condition", Words.quote(a.condition())));
+            return shown("await", op, Map.of("condition", Words.quote(Awaiting.command(a))));
         } else if (op instanceof Op.Api a) {
             var request = Map.of("method", a.method(), "path", a.path(), "contentType", a.contentType());
             return shown("api", op, request);
