@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Addons;
+import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Definition;
+import io.kha.DualStack;
+import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
@@ -44,7 +48,7 @@ class PlanOriginTest extends WithSeededHosts {
                 planWith(c -> c.workers(List.of()).leaving(List.of(w1))))) {
             refused(plan.toJson(), "saved for another definition");
             var earlier = plan.toJson().replace("\"format\" : 4", "\"format\" : 3").replaceFirst("\"origin\" : \\{[^}]*},", "");
-            refused(earlier, "it may be for another definition");
+            refused(earlier, "may be for another definition");
         }
     }
 
@@ -52,9 +56,35 @@ class PlanOriginTest extends WithSeededHosts {
     void aNewSecretIsNotInTheDigest_butItsPlanDoesNotSucceedWithTheOldOne() {
         running(c -> {});
         given(c -> c.system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("first")))));
+        fleet.host("w1").delete("/etc/sysctl.d/90-kha.conf"); // other work must not hide it
         var plan = planWith(c -> c.system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("second")))));
         assertEquals(digest(cluster), origin(plan).definition());
         refused(plan.toJson(), "other secrets or files");
+
+        given(c -> {});
+        fleet.host("w1").sysctl("net.ipv4.ip_forward", "0");
+        var repair = Plan.read(cluster, kha.plan(cluster).toJson());
+        fleet.host("w1").sysctl("net.ipv4.ip_forward", "1");
+        assertEquals(0, kha.apply(repair).orThrow().changes(), "no secret has a part in that");
+    }
+
+    private Cluster withPassword(String password) {
+        return cluster.with(c -> c.downloads(d -> d).addons(Addons.of(
+                Chart.of("db", "https://charts.example.org", "db", "1.0.0").values(Map.of("adminPassword", password)),
+                Manifests.of("key", "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {a: " + password + "}}"))));
+    }
+
+    @Test
+    void theDigestTellsNothingOfPasswordsInValuesAndManifests() {
+        assertEquals(digest(withPassword("swordfish")), digest(withPassword("opensesame")));
+    }
+
+    @Test
+    void theDigestIgnoresTheOrderOfAMap() {
+        var dual = DualStack.of("fd00:244::/56", "fd00:96::/112");
+        assertEquals(
+                digest(cluster.with(c -> c.dualStack(dual.address("m1", "fd00::1").address("w1", "fd00::2")))),
+                digest(cluster.with(c -> c.dualStack(dual.address("w1", "fd00::2").address("m1", "fd00::1")))));
     }
 
     private Cluster readIn(String folder, String name) {

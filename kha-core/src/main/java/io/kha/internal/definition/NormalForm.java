@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Host;
@@ -10,6 +11,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
 import java.lang.invoke.VarHandle;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +46,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     /** The form of a cluster whose charts are in this inventory. */
     public static NormalForm of(Cluster cluster, Inventory inventory) {
         var sources = (Sources) SOURCES.get(cluster);
-        var writer = new Writer(sources, contents(cluster, inventory, sources), new TreeMap<>(), true);
+        var writer = new Writer(sources, contents(cluster, inventory, sources, text -> text), new TreeMap<>(), true);
         return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs);
     }
 
@@ -54,9 +57,17 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     public static String digest(Cluster cluster) {
         var writer = new Writer(Sources.NONE, new TreeMap<>(), new TreeMap<>(), false);
         var contents = new ArrayList<String>();
-        contents(cluster, Inventory.EMPTY, Sources.NONE)
+        contents(cluster, Inventory.EMPTY, Sources.NONE, NormalForm::withoutSecrets)
                 .forEach((key, digest) -> contents.add(key.startsWith(JOB) ? digest : key + digest));
         return Content.of(writer.yaml(named(cluster)) + new TreeSet<>(contents)).sha256();
+    }
+
+    /** Or a saved plan would let its readers try passwords. */
+    private static String withoutSecrets(String text) {
+        var documents = YamlTrees.ifReadable(text);
+        return documents.stream().anyMatch(JsonNode::isObject)
+                ? documents.stream().map(SecretRule::maskedTree).toList().toString()
+                : SecretRule.masked(text);
     }
 
     /** Without logins, and with the DNS names that the addresses came from. */
@@ -71,44 +82,45 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         return new Writer(sources, new TreeMap<>(), new TreeMap<>(), true).yaml(draft);
     }
 
-    private static Map<String, String> contents(Cluster cluster, Inventory inventory, Sources sources) {
+    private static Map<String, String> contents(Cluster cluster, Inventory inventory, Sources sources, UnaryOperator<String> counted) {
+        UnaryOperator<String> ofText = text -> digest(Content.of(counted.apply(text)));
         var all = new TreeMap<String, String>();
         for (var chart : Charts.of(cluster)) {
             Optional.ofNullable(inventory.programs().get(Charts.ARCHIVE + chart.name()))
                     .filter(archive -> chart.path().isPresent())
                     .ifPresent(archive -> all.put("addons." + chart.name(), digest(archive)));
             if (!chart.values().isEmpty() || !chart.valuesSource().isEmpty()) {
-                all.put("addons." + chart.name() + ".values", digest(Content.of(ChartValues.json(chart.values()))));
+                all.put("addons." + chart.name() + ".values", ofText.apply(ChartValues.json(chart.values())));
             }
         }
         for (var manifests : AllAddons.manifests(cluster)) {
-            all.put("addons." + manifests.name(), digest(Content.of(manifests.text())));
+            all.put("addons." + manifests.name(), ofText.apply(manifests.text()));
         }
-        cluster.network().manifest().ifPresent(text -> all.put("network.manifest", digest(Content.of(text))));
+        cluster.network().manifest().ifPresent(text -> all.put("network.manifest", ofText.apply(text)));
         cluster.cloudProvider()
                 .flatMap(cloud -> cloud.controller())
-                .ifPresent(text -> all.put("cloudProvider.controller", digest(Content.of(text))));
+                .ifPresent(text -> all.put("cloudProvider.controller", ofText.apply(text)));
         for (var gate : Lists.concat(
                 cluster.maintenance().beforeDrain(), cluster.maintenance().afterReturn())) {
             if (!gate.source().isEmpty()) {
                 var path = sources.paths().getOrDefault(gate.source(), gate.source());
-                all.put(JOB + path, digest(Content.of(gate.text())));
+                all.put(JOB + path, ofText.apply(gate.text()));
             }
         }
-        addFiles("system.files.", cluster.system().files(), all);
+        addFiles("system.files.", cluster.system().files(), ofText, all);
         Map.of(
                         "apiserver", Kubeadm.Component.APISERVER,
                         "controllerManager", Kubeadm.Component.CONTROLLER_MANAGER,
                         "scheduler", Kubeadm.Component.SCHEDULER)
                 .forEach((key, program) ->
-                        addFiles("kubeadm.files." + key + ".", cluster.kubeadm().files(program), all));
+                        addFiles("kubeadm.files." + key + ".", cluster.kubeadm().files(program), ofText, all));
         return all;
     }
 
-    private static void addFiles(String prefix, Map<String, ConfigFile> files, Map<String, String> to) {
+    private static void addFiles(String prefix, Map<String, ConfigFile> files, UnaryOperator<String> ofText, Map<String, String> to) {
         files.forEach((name, file) -> {
-            if (file.content() instanceof Content.Text) {
-                to.put(prefix + name, digest(file.content()));
+            if (file.content() instanceof Content.Text plain) {
+                to.put(prefix + name, ofText.apply(plain.text()));
             }
         });
     }
@@ -117,8 +129,8 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         return content.sha256().substring(0, 16);
     }
 
-    /** Takes out of a written document what came from elsewhere, and what looks secret. */
-    private record Writer(Sources sources, Map<String, String> contents, Map<String, String> needs, boolean withPaths)
+    /** Takes out of a written document what came from elsewhere, and what looks secret. One that is only for a digest has sorted keys and no paths. */
+    private record Writer(Sources sources, Map<String, String> contents, Map<String, String> needs, boolean readable)
             implements SecretReferences {
         String yaml(Draft draft) {
             return DocumentWriter.yaml(mapping(DefinitionText.document(draft, this), ""));
@@ -137,7 +149,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         public String path(String where, String absolute) {
             var path = sources.paths().getOrDefault(absolute, absolute);
             needs.put(where, "the file or folder " + path);
-            return withPaths ? path : "";
+            return readable ? path : "";
         }
 
         @Override
@@ -156,7 +168,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         }
 
         Map<String, Object> mapping(Map<?, ?> given, String where) {
-            var fields = new LinkedHashMap<String, Object>();
+            Map<String, Object> fields = readable ? new LinkedHashMap<>() : new TreeMap<>();
             given.forEach((name, value) -> {
                 var key = name.toString();
                 var file = key.equals("text") ? reference(where) : Optional.<Map<String, String>>empty();

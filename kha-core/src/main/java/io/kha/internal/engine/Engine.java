@@ -97,12 +97,11 @@ public final class Engine implements AutoCloseable {
             boolean records = given.format() < 3 ? !given.isEmpty() : given.updatesHistory();
             plan = PlanOrigin.of(fresh).on(given).with(fresh.steps(), fresh.problems(), fresh.executions())
                     .withRevision(given.revision(), records && overtaken.isEmpty());
-            boolean hasWork = SavedPlanCheck.hasWork(fresh, planner);
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
-                            why -> hasWork || !job.isInForce(given, fleet)))
-.or(() -> job.otherDefinition(given, fleet, hasWork))
-                    .or(() -> SavedPlanCheck.stale(given, fresh, planner));
+                            why -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
+                    .or(() -> SavedPlanCheck.stale(given, fresh, planner))
+.or(() -> job.needless(given, fresh, fleet));
             if (stale.isPresent()) {
                 var failure = stale.get();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));

@@ -70,8 +70,8 @@ public interface Job {
     /** Refuses a plan that another apply has overtaken. */
     Optional<Failure> overtaken(Plan plan, Fleet fleet);
 
-    /** Refuses a saved plan that was read with another definition than its own. */
-    Optional<Failure> otherDefinition(Plan plan, Fleet fleet, boolean hasWork);
+    /** Refuses a saved plan whose apply would report success for work that it leaves out. */
+    Optional<Failure> needless(Plan plan, Plan now, Fleet fleet);
 
     /** Whether what a plan has brought about still holds, as far as the history tells. */
     boolean isInForce(Plan plan, Fleet fleet);

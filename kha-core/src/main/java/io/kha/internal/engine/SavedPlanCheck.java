@@ -6,6 +6,7 @@ import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.step.Refusal;
@@ -56,6 +57,14 @@ final class SavedPlanCheck {
 
     /** Why the saved plan cannot be applied; empty if it covers everything that is needed now. */
     static Optional<Failure> stale(Plan saved, Plan now, Planner planner) {
+        var definition = PlanOrigin.of(saved).definition();
+        if (!definition.isEmpty() && !definition.equals(NormalForm.digest(saved.cluster()))) {
+            return Optional.of(Refusal.of(
+                    saved.cluster().name(),
+                    "plan",
+                    "the plan was saved for another definition than the one that it is applied with",
+                    "apply it with the definition that it was made for, or plan again with this one"));
+        }
         var missing = MissingSteps.refusal(saved, step -> planner.ops(step).isPresent());
         if (missing.isPresent()) {
             return missing;

@@ -211,8 +211,8 @@ public record ClusterJob(List<String> name, Recipe recipe, Inventory inventory, 
     }
 
     @Override
-    public Optional<Failure> otherDefinition(Plan plan, Fleet fleet, boolean hasWork) {
-        return history().otherDefinition(plan, fleet, hasWork);
+    public Optional<Failure> needless(Plan plan, Plan now, Fleet fleet) {
+        return history().needless(plan, now, fleet);
     }
 
     @Override

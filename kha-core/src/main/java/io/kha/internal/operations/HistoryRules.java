@@ -4,6 +4,7 @@ import io.kha.Failure;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedOp;
+import io.kha.PlannedStep;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.engine.Job;
@@ -28,11 +29,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What a job has to do with the cluster's history. */
 record HistoryRules(Recipe recipe, Inventory inventory) {
     private static final String BUILD = "build";
     private static final String APPLY = "apply";
+    private static final Set<String> SENDS = Set.of("write", "images", "api");
     private static final Set<String> WAITS = Set.of("await", "condition");
 
     /** The history begins with a definition that the hosts already had, so no plan is older for it. */
@@ -98,28 +101,33 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                         "plan again with the current definition, review the difference, then apply the new plan"));
     }
 
-    /** Earlier formats have no digest, and no digest has secrets or local files. For these, it tells that no run has done a plan's work. */
-    Optional<Failure> otherDefinition(Plan plan, Fleet fleet, boolean hasWork) {
-        var digest = PlanOrigin.of(plan).definition();
-        String why;
-        if (!digest.isEmpty() && !digest.equals(NormalForm.digest(fleet.cluster()))) {
-            why = "the plan was saved for another definition than the one that it is applied with";
-        } else if (!hasWork && neverRan(plan, fleet) && (digest.isEmpty() || !form(fleet).needs().isEmpty())) {
-            why = "none of the plan's changes is needed although it has never run, so it may be for another definition, or for other secrets or files";
-        } else {
+    /**
+     * See {@link Job#needless}. Earlier formats have no digest of the definition, and no digest has secrets or local files. But if those
+     * differ, a step that would send them is needless although the plan has never run.
+     */
+    Optional<Failure> needless(Plan plan, Plan now, Fleet fleet) {
+        // A first run can change hosts before any master keeps a history.
+        if (!records() || (plan.format() > 2 && !plan.updatesHistory()) || (plan.revision() == 0 && !now.isEmpty())) {
             return Optional.empty();
         }
-        return Optional.of(Refusal.of(
-                plan.cluster().name(), "plan", why, "apply it with the definition that it was made for, or plan again with this one"));
-    }
-
-    private boolean neverRan(Plan plan, Fleet fleet) {
-        return records()
-                && (plan.updatesHistory() || plan.format() < 3)
-                && plan.steps().stream().flatMap(step -> step.ops().stream()).anyMatch(op -> !WAITS.contains(op.kind()))
-                && History.of(fleet).entries().stream()
-                        .filter(run -> run.number() > plan.revision())
-                        .noneMatch(run -> run.ended() ? isRunOf(plan, run) : run.form().equals(form(fleet)));
+        var form = form(fleet);
+        boolean hasDigest = !PlanOrigin.of(plan).definition().isEmpty();
+        boolean hasRun = History.of(fleet).entries().stream()
+                .filter(run -> run.number() > plan.revision())
+                .anyMatch(run -> (isRunOf(plan, run) && (hasDigest || run.ended())) || (!run.ended() && run.form().equals(form)));
+        if (hasRun || (hasDigest && form.needs().isEmpty())) {
+            return Optional.empty();
+        }
+        var needed = now.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
+        return plan.steps().stream()
+                .filter(step -> !needed.contains(step.id()) && !now.absent().contains(step.host()))
+                .filter(step -> step.ops().stream().anyMatch(op -> hasDigest ? SENDS.contains(op.kind()) : !WAITS.contains(op.kind())))
+                .findFirst()
+                .map(step -> Refusal.of(
+                        step.host(),
+                        step.id(),
+                        "this step is not needed although the plan has never run, so the plan may be for another definition, or for other secrets or files",
+                        "apply it with the definition that it was made for, or plan again with this one"));
     }
 
     /** See {@link Job#isInForce}. A saved plan does not have its definition, but the record of its run does. */
