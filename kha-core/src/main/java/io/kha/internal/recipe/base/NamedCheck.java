@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.step.Check;
+import io.kha.step.Scope;
+import io.kha.transport.Read;
 import java.util.List;
 import java.util.function.Function;
 
@@ -11,10 +13,22 @@ import java.util.function.Function;
 public abstract class NamedCheck implements Check {
     private final String id;
     private final Function<Cluster, List<Host>> hosts;
+    private final List<Read<?>> reads;
 
+    /** For a check that overrides {@link #reads}. */
     protected NamedCheck(String id, Function<Cluster, List<Host>> hosts) {
+        this(id, hosts, List.of());
+    }
+
+    protected NamedCheck(String id, Function<Cluster, List<Host>> hosts, List<Read<?>> reads) {
         this.id = id;
         this.hosts = hosts;
+        this.reads = reads;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return reads;
     }
 
     @Override

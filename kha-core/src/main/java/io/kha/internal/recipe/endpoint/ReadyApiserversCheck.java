@@ -7,23 +7,16 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
-import io.kha.transport.Read;
 import java.util.List;
 
 /** Checks that kha-apiservers runs beside every nginx, where it removes apiservers that are not ready from the load balancer's list. */
 public final class ReadyApiserversCheck extends NamedCheck implements NeedsControlPlane {
     public ReadyApiserversCheck() {
-        super(StepId.ENDPOINT_APISERVERS.id(), ReadyApiserversCheck::checked);
+        super(StepId.ENDPOINT_APISERVERS.id(), ReadyApiserversCheck::checked, List.of(ReadyApiserversListed.UNIT));
     }
 
     private static List<Host> checked(Cluster cluster) {
         return cluster.endpoint().vip().isPresent() ? cluster.masters() : ProxyCheck.nodes(cluster);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(ReadyApiserversListed.UNIT);
     }
 
     /** The findings are warnings, because the endpoint works while no master is down. */

@@ -8,9 +8,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -21,12 +19,7 @@ public final class EtcdServersCheck extends NamedCheck implements NeedsControlPl
 
     public EtcdServersCheck() {
         // With stacked etcd, an apiserver uses its own member.
-        super("etcd/servers", Where.unlessStacked(Cluster::masters));
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Apiservers.MANIFEST);
+        super("etcd/servers", Where.unlessStacked(Cluster::masters), List.of(Apiservers.MANIFEST));
     }
 
     @Override

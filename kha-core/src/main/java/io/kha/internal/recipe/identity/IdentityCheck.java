@@ -7,19 +7,12 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
-import io.kha.transport.Read;
 import java.util.List;
 
 /** Checks that all hosts belong to one cluster. */
 public final class IdentityCheck extends NamedCheck {
     public IdentityCheck() {
-        super(StepId.HOST_IDENTITY.id(), Cluster::hosts);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Ownership.READS;
+        super(StepId.HOST_IDENTITY.id(), Cluster::hosts, Ownership.READS);
     }
 
     @Override

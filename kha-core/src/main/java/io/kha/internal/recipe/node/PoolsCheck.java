@@ -12,7 +12,6 @@ import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,16 +23,11 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
     private static final String DURATION = "([0-9]+(\\.[0-9]+)?(h|ms|m|s|us|µs|ns))+";
 
     public PoolsCheck() {
-        super("nodes/pools", PoolsCheck::checked);
+        super("nodes/pools", PoolsCheck::checked, List.of(ApiLists.NODES));
     }
 
     private static List<Host> checked(Cluster cluster) {
         return cluster.pools().isEmpty() && !cluster.mastersRunPods() ? List.of() : List.of(Fleet.API);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(ApiLists.NODES);
     }
 
     @Override

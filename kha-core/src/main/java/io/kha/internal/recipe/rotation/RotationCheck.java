@@ -5,19 +5,12 @@ import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
-import io.kha.transport.Read;
 import java.util.List;
 
 /** Warns of a rotation that is under way: until its end the cluster trusts the old keys. */
 public final class RotationCheck extends NamedCheck {
     public RotationCheck() {
-        super("pki/rotation", Cluster::masters);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(RotationNote.READ);
+        super("pki/rotation", Cluster::masters, List.of(RotationNote.READ));
     }
 
     @Override

@@ -7,9 +7,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,12 +15,7 @@ import java.util.stream.Stream;
 /** Reports nodes whose containerd or runc from kha is incomplete, older than the definition's, or not in use. */
 public final class ContainerdCheck extends NamedCheck {
     public ContainerdCheck() {
-        super(StepId.RUNTIME_PROGRAMS.id(), ContainerdNeed::hosts);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return ContainerdPlaced.hostReads();
+        super(StepId.RUNTIME_PROGRAMS.id(), ContainerdNeed::hosts, ContainerdPlaced.hostReads());
     }
 
     @Override

@@ -19,9 +19,23 @@ import java.util.List;
 
 /** A check that asks the cluster's API. */
 abstract class ApiCheck implements Check, NeedsControlPlane {
+    private final String id;
+    private final List<String> paths;
 
-    /** The paths it asks. */
-    abstract List<String> paths(Cluster cluster);
+    ApiCheck(String id, String... paths) {
+        this.id = id;
+        this.paths = List.of(paths);
+    }
+
+    @Override
+    public final String id() {
+        return id;
+    }
+
+    /** The paths it asks. Override this if they depend on the cluster. */
+    List<String> paths(Cluster cluster) {
+        return paths;
+    }
 
     /** The findings, called when every answer is an object or its absence. */
     abstract void find(Seen api, Fleet fleet, Findings findings);

@@ -9,9 +9,8 @@ import java.util.List;
 /** {@code network/families}: in a dual stack, each node has its second address, and Kubernetes' own pods have an address of each family. */
 final class BothFamilies extends ApiCheck {
 
-    @Override
-    public String id() {
-        return "network/families";
+    BothFamilies() {
+        super("network/families");
     }
 
     @Override

@@ -4,13 +4,11 @@ import io.kha.Cluster;
 import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import java.util.List;
 
 /** {@code cloud/nodes}: the cloud's controller has initialized each node, and each has the provider id of the definition. */
 final class CloudNodes extends ApiCheck {
-    @Override
-    public String id() {
-        return "cloud/nodes";
+    CloudNodes() {
+        super("cloud/nodes", NodesReady.NODES);
     }
 
     @Override
@@ -21,11 +19,6 @@ final class CloudNodes extends ApiCheck {
     @Override
     boolean applies(Cluster cluster) {
         return cluster.cloudProvider().isPresent();
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(NodesReady.NODES);
     }
 
     @Override

@@ -11,19 +11,13 @@ final class ControlPlanePods extends ApiCheck {
     private static final List<String> COMPONENTS =
             List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
-    @Override
-    public String id() {
-        return "control-plane/pods";
+    ControlPlanePods() {
+        super("control-plane/pods", Pods.PATH, NodesReady.NODES);
     }
 
     @Override
     boolean applies(Cluster cluster) {
         return cluster.binaries().isEmpty();
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(Pods.PATH, NodesReady.NODES);
     }
 
     @Override

@@ -11,9 +11,8 @@ import java.util.List;
 
 /** {@code dns/settings}: CoreDNS has its ConfigMap, and the settings of the definition. */
 final class DnsAsDefined extends ApiCheck {
-    @Override
-    public String id() {
-        return StepId.DNS_SETTINGS.id();
+    DnsAsDefined() {
+        super(StepId.DNS_SETTINGS.id());
     }
 
     @Override

@@ -37,9 +37,8 @@ final class DnsLookup extends ApiCheck {
     /** Who asked, the answer's code and how many addresses it has; nothing after the first if there was no answer. */
     private static final Pattern ANSWER = Pattern.compile("(host|pod)(?: .. .. .. .(.) .. .. .. (..))?");
 
-    @Override
-    public String id() {
-        return "dns/lookup";
+    DnsLookup() {
+        super("dns/lookup", Pods.PATH);
     }
 
     /** The first name server that the kubelets give to pods. Other installers have their own, such as a cache on each node. */
@@ -77,11 +76,6 @@ final class DnsLookup extends ApiCheck {
     @Override
     boolean applies(Cluster cluster) {
         return Addons.hasDns(cluster);
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(Pods.PATH);
     }
 
     @Override

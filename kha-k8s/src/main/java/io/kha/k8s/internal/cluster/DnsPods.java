@@ -7,7 +7,6 @@ import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import java.util.List;
 
 /**
  * {@code dns/pods}: the cluster's DNS is there and its pods are ready, one at least where kha makes the pods' network; several of them are
@@ -15,19 +14,13 @@ import java.util.List;
  */
 final class DnsPods extends ApiCheck {
 
-    @Override
-    public String id() {
-        return "dns/pods";
+    DnsPods() {
+        super("dns/pods", Pods.PATH, NodesReady.NODES);
     }
 
     @Override
     boolean applies(Cluster cluster) {
         return Addons.hasDns(cluster);
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(Pods.PATH, NodesReady.NODES);
     }
 
     @Override

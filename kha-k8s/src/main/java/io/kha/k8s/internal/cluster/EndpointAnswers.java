@@ -12,9 +12,8 @@ import java.util.List;
 /** {@code api/endpoint}: the API is ready at the cluster's endpoint, and each master's apiserver at its own address. */
 final class EndpointAnswers extends ApiCheck {
 
-    @Override
-    public String id() {
-        return "api/endpoint";
+    EndpointAnswers() {
+        super("api/endpoint");
     }
 
     @Override

@@ -19,9 +19,8 @@ final class FlannelHealthy extends ApiCheck {
     static final String PODS = "/api/v1/namespaces/kube-flannel/pods";
     private static final String NOTE = "flannel.alpha.coreos.com/";
 
-    @Override
-    public String id() {
-        return "flannel/healthy";
+    FlannelHealthy() {
+        super("flannel/healthy");
     }
 
     /** Whether flannel is the network. */

@@ -17,9 +17,8 @@ final class FlannelSubnets extends ApiCheck {
     static final Read.File SUBNETS = Read.text("/run/flannel/subnet.env");
     private static final Pattern SUBNET = Pattern.compile("(?m)^FLANNEL_(?:IPV6_)?SUBNET=(\\S+)$");
 
-    @Override
-    public String id() {
-        return "flannel/subnets";
+    FlannelSubnets() {
+        super("flannel/subnets");
     }
 
     @Override

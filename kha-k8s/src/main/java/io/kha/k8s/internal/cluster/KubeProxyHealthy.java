@@ -5,24 +5,22 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import java.util.List;
 
 /** {@code kube-proxy/healthy}: kube-proxy finds the API at the endpoint, and runs on every node with its present configuration. */
 final class KubeProxyHealthy extends ApiCheck {
 
-    @Override
-    public String id() {
-        return "kube-proxy/healthy";
+    KubeProxyHealthy() {
+        super(
+                "kube-proxy/healthy",
+                KubeProxyEndpoint.CONFIG_MAP,
+                KubeProxyEndpoint.DAEMON_SET,
+                Pods.PATH,
+                NodesReady.NODES);
     }
 
     @Override
     boolean applies(Cluster cluster) {
         return cluster.binaries().isEmpty();
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(KubeProxyEndpoint.CONFIG_MAP, KubeProxyEndpoint.DAEMON_SET, Pods.PATH, NodesReady.NODES);
     }
 
     @Override

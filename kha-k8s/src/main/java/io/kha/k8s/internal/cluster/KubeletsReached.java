@@ -13,9 +13,8 @@ import java.util.stream.Stream;
 
 /** {@code nodes/kubelets}: an apiserver reaches each kubelet, as it must for logs and exec. A node is Ready without that. */
 final class KubeletsReached extends ApiCheck {
-    @Override
-    public String id() {
-        return "nodes/kubelets";
+    KubeletsReached() {
+        super("nodes/kubelets");
     }
 
     @Override

@@ -23,9 +23,8 @@ final class Leaders extends ApiCheck {
     static final List<String> ELECTED = List.of("kube-controller-manager", "kube-scheduler");
     static final Read.Sysctl HOST_NAME = new Read.Sysctl("kernel.hostname");
 
-    @Override
-    public String id() {
-        return "control-plane/leaders";
+    Leaders() {
+        super("control-plane/leaders");
     }
 
     @Override

@@ -17,12 +17,8 @@ final class ManifestsServe extends ApiCheck {
     private final AddonObjects.Cache cache;
 
     ManifestsServe(AddonObjects.Cache cache) {
+        super("addons/manifests");
         this.cache = cache;
-    }
-
-    @Override
-    public String id() {
-        return "addons/manifests";
     }
 
     @Override

@@ -17,14 +17,8 @@ final class NodesAsDefined extends ApiCheck {
 
     private static final String RUNS_PODS = "io.kha/runs-pods";
 
-    @Override
-    public String id() {
-        return "nodes/defined";
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(NodesReady.NODES);
+    NodesAsDefined() {
+        super("nodes/defined", NodesReady.NODES);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.remedy.Remedy;
@@ -32,14 +31,8 @@ final class NodesHealthy extends ApiCheck {
         return node.text("metadata", "annotations", NodeRoles.REPAIR);
     }
 
-    @Override
-    public String id() {
-        return "nodes/healthy";
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(NodesReady.NODES);
+    NodesHealthy() {
+        super("nodes/healthy", NodesReady.NODES);
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.ApiAnswer;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,14 +20,8 @@ import java.util.Optional;
 final class PodsReached extends ApiCheck {
     private static final int NODES = 2; // each costs a request, which has a minute where there is no way
 
-    @Override
-    public String id() {
-        return "network/pods";
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(Pods.PATH);
+    PodsReached() {
+        super("network/pods", Pods.PATH);
     }
 
     @Override

@@ -17,14 +17,8 @@ final class PortsLeftFree extends ApiCheck {
     static final String PODS =
             "/api/v1/pods?fieldSelector=status.phase%21%3DSucceeded,status.phase%21%3DFailed,spec.nodeName%21%3D";
 
-    @Override
-    public String id() {
-        return ServedPorts.CHECK;
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(PODS);
+    PortsLeftFree() {
+        super(ServedPorts.CHECK, PODS);
     }
 
     @Override
