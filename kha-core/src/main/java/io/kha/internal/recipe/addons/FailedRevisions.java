@@ -5,18 +5,16 @@ import static io.kha.internal.util.JsonTrees.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,18 +26,13 @@ import java.util.stream.Stream;
  * so all that a failed one has added would stay for ever. The last failed revision's record therefore gets the objects as they are now, and
  * Helm is told to compare with that.
  */
-final class FailedRevisions extends NamedStep implements MaintenanceStep {
+final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
     /** The keys by which Kubernetes merges the items of its lists. An item may have several; the first one counts. */
     private static final List<String> KEYS =
             List.of("mountPath", "devicePath", "containerPort", "port", "ip", "topologyKey", "name");
 
     FailedRevisions() {
-        super(StepId.CHARTS_FAILED, "Helm knows what failed revisions have left");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of();
+        super(StepId.CHARTS_FAILED, "Helm knows what failed revisions have left", List.of());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -17,7 +18,6 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -29,10 +29,8 @@ import java.util.Optional;
 /**
  * Runs keepalived on every master, so that the VIP is on a master whose load balancer answers. After a restart, waits until this master
  * can take the VIP again before the next one restarts. Otherwise no master could have the VIP for some seconds.
- *
- * @param keepsPeers whether hosts that are no longer masters may still run keepalived; in a restore they are switched off
  */
-public record KeepalivedRuns(boolean keepsPeers) implements Step {
+public final class KeepalivedRuns extends NamedStep {
     private static final String UNIT = Keepalived.UNIT;
     private static final PackageUnit PACKAGES = new PackageUnit("keepalived.service");
 
@@ -45,14 +43,12 @@ public record KeepalivedRuns(boolean keepsPeers) implements Step {
             Duration.ofMinutes(1),
             Duration.ofSeconds(1));
 
-    @Override
-    public String id() {
-        return StepId.ENDPOINT_KEEPALIVED.id();
-    }
+    private final boolean keepsPeers;
 
-    @Override
-    public String title() {
-        return "keepalived runs";
+    /** @param keepsPeers whether hosts that are no longer masters may still run keepalived; in a restore they are switched off */
+    public KeepalivedRuns(boolean keepsPeers) {
+        super(StepId.ENDPOINT_KEEPALIVED, "keepalived runs");
+        this.keepsPeers = keepsPeers;
     }
 
     private static Service service(

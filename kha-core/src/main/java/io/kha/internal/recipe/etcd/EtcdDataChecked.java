@@ -8,6 +8,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -18,20 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Refuses to work on a cluster whose members lack their data, have another cluster's, were removed, or belong to different etcds.
- *
- * @param restoring whether the data is about to be replaced, so that it may be missing
- */
-public record EtcdDataChecked(boolean restoring) implements MaintenanceStep {
-    @Override
-    public String id() {
-        return StepId.ETCD_DATA.id();
-    }
+/** Refuses to work on a cluster whose members lack their data, have another cluster's, were removed, or belong to different etcds. */
+public final class EtcdDataChecked extends NamedStep implements MaintenanceStep {
+    private final boolean restoring;
 
-    @Override
-    public String title() {
-        return "the member has the cluster's data";
+    /** @param restoring whether the data is about to be replaced, so that it may be missing */
+    public EtcdDataChecked(boolean restoring) {
+        super(StepId.ETCD_DATA, "the member has the cluster's data");
+        this.restoring = restoring;
     }
 
     @Override

@@ -4,11 +4,10 @@ import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -18,14 +17,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Refuses members of different etcds, as after a restore that left some out, before an apiserver is told of both. */
-public final class EtcdUndivided extends NamedStep {
+public final class EtcdUndivided extends FixedReadsStep {
     public EtcdUndivided() {
-        super(StepId.ETCD_UNDIVIDED, "all members belong to one etcd");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(); // etcd/healthy has them read again after it has waited for a member
+        // No reads: etcd/healthy has the members read again after it has waited for one.
+        super(StepId.ETCD_UNDIVIDED, "all members belong to one etcd", List.of());
     }
 
     @Override

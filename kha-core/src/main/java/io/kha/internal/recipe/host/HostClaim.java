@@ -10,13 +10,13 @@ import io.kha.internal.recipe.identity.OtherNetworks;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -24,20 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Marks the host as part of this cluster, and refuses hosts of other clusters.
- *
- * @param restoring whether a backup tells which cluster is meant, where the masters do not
- */
-public record HostClaim(boolean restoring) implements Step {
-    @Override
-    public String id() {
-        return StepId.HOST_CLAIM.id();
-    }
+/** Marks the host as part of this cluster, and refuses hosts of other clusters. */
+public final class HostClaim extends NamedStep {
+    private final boolean restoring;
 
-    @Override
-    public String title() {
-        return "the host belongs to this cluster";
+    /** @param restoring whether a backup tells which cluster is meant, where the masters do not */
+    public HostClaim(boolean restoring) {
+        super(StepId.HOST_CLAIM, "the host belongs to this cluster");
+        this.restoring = restoring;
     }
 
     @Override

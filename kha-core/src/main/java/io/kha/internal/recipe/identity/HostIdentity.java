@@ -1,37 +1,24 @@
 package io.kha.internal.recipe.identity;
 
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
-import io.kha.transport.Read;
-import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Gives a host the cluster's identity, before the host gets any key.
- *
- * @param origin the cluster of the backup that is being restored, if any
- */
-public record HostIdentity(ClusterIdentity origin) implements MaintenanceStep {
-    @Override
-    public String id() {
-        return StepId.HOST_IDENTITY.id();
-    }
+/** Gives a host the cluster's identity, before the host gets any key. */
+public final class HostIdentity extends FixedReadsStep implements MaintenanceStep {
+    private final ClusterIdentity origin;
 
-    @Override
-    public String title() {
-        return "the host has the cluster's identity";
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Ownership.READS;
+    /** @param origin the cluster of the backup that is being restored, if any */
+    public HostIdentity(ClusterIdentity origin) {
+        super(StepId.HOST_IDENTITY, "the host has the cluster's identity", Ownership.READS);
+        this.origin = origin;
     }
 
     @Override

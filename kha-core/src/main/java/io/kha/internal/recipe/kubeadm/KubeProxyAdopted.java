@@ -5,18 +5,16 @@ import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.FoundChoices;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.recipe.etcd.FullEtcd;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -24,18 +22,13 @@ import java.util.stream.Stream;
  * Notes on kube-proxy's DaemonSet the version of the ConfigMap with which the cluster was adopted. Its pods count as started with that version; kha's usual
  * note is in their template, and would restart them.
  */
-public final class KubeProxyAdopted extends NamedStep implements MaintenanceStep {
+public final class KubeProxyAdopted extends FixedReadsStep implements MaintenanceStep {
     private static final String NOTE = "io.kha/adopted-with";
     private static final Read.Api DAEMON_SET = FoundChoices.KUBE_PROXY;
 
     public KubeProxyAdopted() {
-        super(StepId.ADOPT_KUBE_PROXY, "kube-proxy's pods stay as they are");
-    }
-
-    /** Also what {@link NodeAdopted} needs, which as a host's step cannot announce reads of the API. */
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return FoundCluster.READS;
+        // Also what {@link NodeAdopted} needs, which as a host's step cannot announce reads of the API.
+        super(StepId.ADOPT_KUBE_PROXY, "kube-proxy's pods stay as they are", FoundCluster.READS);
     }
 
     @Override

@@ -3,13 +3,13 @@ package io.kha.internal.recipe.restore;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -17,15 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Writes {@link FormerCluster} on the members, before a restore stops anything. */
-record FormerClusterNoted(Restore restore) implements Step {
-    @Override
-    public String id() {
-        return StepId.RESTORE_NOTED.id();
-    }
+final class FormerClusterNoted extends NamedStep {
+    private final Restore restore;
 
-    @Override
-    public String title() {
-        return "the member has what undoRestore needs to know";
+    FormerClusterNoted(Restore restore) {
+        super(StepId.RESTORE_NOTED, "the member has what undoRestore needs to know");
+        this.restore = restore;
     }
 
     @Override

@@ -9,39 +9,27 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Refuses a restore onto hosts of another cluster than the backup's, and one that would leave former masters running as a second cluster.
- *
- * @param backup the identity of the backup's cluster
- */
-record RestoreAllowed(ClusterIdentity backup) implements MaintenanceStep {
+/** Refuses a restore onto hosts of another cluster than the backup's, and one that would leave former masters running as a second cluster. */
+final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
     private static final String SWITCH_OFF =
             "add them to the definition, or switch them off; else they would go on as a second cluster";
 
-    @Override
-    public String id() {
-        return StepId.RESTORE_ALLOWED.id();
-    }
+    private final ClusterIdentity backup;
 
-    @Override
-    public String title() {
-        return "the hosts are those of the backup's cluster, or bare";
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Ownership.READS;
+    /** @param backup the identity of the backup's cluster */
+    RestoreAllowed(ClusterIdentity backup) {
+        super(StepId.RESTORE_ALLOWED, "the hosts are those of the backup's cluster, or bare", Ownership.READS);
+        this.backup = backup;
     }
 
     @Override

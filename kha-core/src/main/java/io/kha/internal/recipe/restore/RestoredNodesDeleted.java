@@ -5,32 +5,22 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.removal.NodesDeleted;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Read;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Deletes the backup's nodes whose hosts are gone or were installed anew. They look Ready, so no host could join under their names. */
-record RestoredNodesDeleted(Restore restore) implements Step {
-    @Override
-    public String id() {
-        return StepId.RESTORE_NODES.id();
-    }
+final class RestoredNodesDeleted extends FixedReadsStep {
+    private final Restore restore;
 
-    @Override
-    public String title() {
-        return "the API has no nodes of lost hosts";
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(ApiLists.NODES);
+    RestoredNodesDeleted(Restore restore) {
+        super(StepId.RESTORE_NODES, "the API has no nodes of lost hosts", List.of(ApiLists.NODES));
+        this.restore = restore;
     }
 
     private List<Host> lost(Fleet fleet) {

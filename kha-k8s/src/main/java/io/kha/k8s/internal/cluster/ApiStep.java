@@ -5,19 +5,32 @@ import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.json.UnexpectedAnswer;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
 
 /** A step on the cluster's API; it refuses to decide on an answer that says nothing. */
 abstract class ApiStep extends NamedStep {
     /** The reason of what a plan has as the most that may be done. */
     static final String OPEN = "decided during the apply";
 
-    ApiStep(StepId id, String title) {
+    private final List<Read<?>> reads;
+
+    ApiStep(StepId id, String title, Read.Api... reads) {
         super(id, title);
+        this.reads = List.of(reads);
     }
 
-    ApiStep(StepId id, String addon, String title) {
+    ApiStep(StepId id, String addon, String title, Read.Api... reads) {
         super(id, addon, title);
+        this.reads = List.of(reads);
+    }
+
+    /** Override this if the reads depend on the cluster. */
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return reads;
     }
 
     /** The decision, called when every answer is an object or its absence. */

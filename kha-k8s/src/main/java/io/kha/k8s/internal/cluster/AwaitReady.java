@@ -5,7 +5,6 @@ import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -17,7 +16,7 @@ abstract class AwaitReady extends ApiStep {
     private final String path;
 
     AwaitReady(StepId id, String title, String path) {
-        super(id, title);
+        super(id, title, new Read.Api(path));
         this.path = path;
     }
 
@@ -26,11 +25,6 @@ abstract class AwaitReady extends ApiStep {
 
     /** A count with its noun: "4 nodes". */
     abstract String objects(int count);
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Api(path));
-    }
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {

@@ -6,20 +6,21 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
-import java.util.List;
 
 /** {@code cloud/initialized}: waits until the controller that kha has installed has initialized the nodes, for three minutes. */
 final class CloudInitialized extends ApiStep {
     static final String TAINT = "node.cloudprovider.kubernetes.io/uninitialized";
 
     CloudInitialized() {
-        super(StepId.CLOUD_INITIALIZED, "the cloud's controller has initialized the nodes");
+        super(
+                StepId.CLOUD_INITIALIZED,
+                "the cloud's controller has initialized the nodes",
+                new Read.Api(NodesReady.NODES));
     }
 
     static boolean isAwaitedBy(Doc node) {
@@ -31,11 +32,6 @@ final class CloudInitialized extends ApiStep {
     static boolean isAwaited(Seen api, Fleet fleet) {
         return fleet.cluster().cloudProvider().isPresent()
                 && NodesAsDefined.nodes(api, fleet.cluster()).values().stream().anyMatch(CloudInitialized::isAwaitedBy);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Api(NodesReady.NODES));
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -33,12 +32,7 @@ final class ClusterInfoEndpoint extends ApiStep {
     }
 
     ClusterInfoEndpoint() {
-        super(StepId.CLUSTER_INFO_ENDPOINT, "joining hosts at the endpoint");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Api(CONFIG_MAP));
+        super(StepId.CLUSTER_INFO_ENDPOINT, "joining hosts at the endpoint", new Read.Api(CONFIG_MAP));
     }
 
     @Override

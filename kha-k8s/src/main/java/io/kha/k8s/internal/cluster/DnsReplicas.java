@@ -6,7 +6,6 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -22,12 +21,7 @@ final class DnsReplicas extends ApiStep {
     private static final int WANTED = 2;
 
     DnsReplicas() {
-        super(StepId.DNS_REPLICAS, "two DNS pods");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Api(DnsSpread.DEPLOYMENT));
+        super(StepId.DNS_REPLICAS, "two DNS pods", new Read.Api(DnsSpread.DEPLOYMENT));
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -45,12 +44,12 @@ final class DnsSpread extends ApiStep {
     private static final Duration ROLLOUT = Duration.ofMinutes(1); // one makes its first two pods at the same moment
 
     DnsSpread() {
-        super(StepId.DNS_SPREAD, "DNS pods on more than one node");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Api(DEPLOYMENT), new Read.Api(PODS), new Read.Api(NodesReady.NODES));
+        super(
+                StepId.DNS_SPREAD,
+                "DNS pods on more than one node",
+                new Read.Api(DEPLOYMENT),
+                new Read.Api(PODS),
+                new Read.Api(NodesReady.NODES));
     }
 
     @Override

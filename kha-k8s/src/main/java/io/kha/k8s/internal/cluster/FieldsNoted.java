@@ -12,11 +12,9 @@ import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
-import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -40,7 +38,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
     private final AddonObjects.Cache cache;
 
     FieldsNoted(AddonObjects.Cache cache) {
-        super(StepId.ADDONS_FIELDS_NOTED, "the fields of manifests are noted");
+        super(StepId.ADDONS_FIELDS_NOTED, "the fields of manifests are noted", Records.ALL);
         this.cache = cache;
     }
 
@@ -62,11 +60,6 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
 
     private static Doc stored(Seen api) {
         return Doc.object(api, PATH).orElse(Doc.NOTHING).at("data");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Records.ALL);
     }
 
     /** A Job cannot be changed, and a CRD has too many fields. */

@@ -7,14 +7,12 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -31,12 +29,11 @@ final class KubeProxyEndpoint extends ApiStep {
     }
 
     KubeProxyEndpoint() {
-        super(StepId.KUBE_PROXY_ENDPOINT, "kube-proxy at the endpoint");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Api(CONFIG_MAP), new Read.Api(DAEMON_SET));
+        super(
+                StepId.KUBE_PROXY_ENDPOINT,
+                "kube-proxy at the endpoint",
+                new Read.Api(CONFIG_MAP),
+                new Read.Api(DAEMON_SET));
     }
 
     @Override

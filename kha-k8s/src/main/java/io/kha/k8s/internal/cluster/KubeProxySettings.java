@@ -10,7 +10,6 @@ import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -35,12 +34,7 @@ final class KubeProxySettings extends ApiStep {
     }
 
     KubeProxySettings() {
-        super(StepId.KUBE_PROXY_SETTINGS, "kube-proxy has its settings");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Api(KubeProxyEndpoint.DAEMON_SET));
+        super(StepId.KUBE_PROXY_SETTINGS, "kube-proxy has its settings", new Read.Api(KubeProxyEndpoint.DAEMON_SET));
     }
 
     @Override

@@ -17,12 +17,10 @@ import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +33,11 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
     private final AddonObjects.Cache cache;
 
     ManifestsDrift(Manifests addon, AddonObjects.Cache cache) {
-        super(StepId.MANIFESTS_OBJECTS, addon.name(), "the objects of " + addon.name() + " have no changes by hand");
+        super(
+                StepId.MANIFESTS_OBJECTS,
+                addon.name(),
+                "the objects of " + addon.name() + " have no changes by hand",
+                Records.ALL);
         this.addon = addon;
         this.cache = cache;
     }
@@ -73,11 +75,6 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
 
     private static Seen now(Fleet fleet) {
         return PlannedFleet.advisory(fleet).seen(Fleet.API);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Records.ALL);
     }
 
     @Override

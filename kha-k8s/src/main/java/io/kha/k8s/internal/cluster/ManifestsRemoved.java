@@ -19,12 +19,10 @@ import io.kha.k8s.internal.objects.ManagedFields;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -62,13 +60,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             List<String> staying) {}
 
     ManifestsRemoved(AddonObjects.Cache cache) {
-        super(StepId.ADDONS_OBJECTS_REMOVED, "the objects that manifests have dropped are deleted");
+        super(StepId.ADDONS_OBJECTS_REMOVED, "the objects that manifests have dropped are deleted", Records.ALL);
         this.cache = cache;
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Records.ALL);
     }
 
     private Removal removal(Seen seen, Cluster cluster) {

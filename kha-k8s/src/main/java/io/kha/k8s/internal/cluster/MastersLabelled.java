@@ -7,7 +7,6 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -20,12 +19,7 @@ import java.util.function.Predicate;
 /** {@code binaries/labels}: the nodes of masters have their role as a label, which a kubelet may not give itself. */
 final class MastersLabelled extends ApiStep {
     MastersLabelled() {
-        super(StepId.BINARIES_LABELS, "the masters' nodes have their role");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Api(NodesReady.NODES));
+        super(StepId.BINARIES_LABELS, "the masters' nodes have their role", new Read.Api(NodesReady.NODES));
     }
 
     @Override
