@@ -38,7 +38,6 @@ public final class Connections implements AutoCloseable {
     private final Map<Host, Connection> connections = new ConcurrentHashMap<>();
     private final Map<Host, Lease> leases = new ConcurrentHashMap<>();
     private final AtomicInteger executions = new AtomicInteger();
-    private final AtomicInteger requests = new AtomicInteger();
     private final Set<Host> held = ConcurrentHashMap.newKeySet();
     private volatile int released;
     private volatile boolean closed;
@@ -107,7 +106,6 @@ public final class Connections implements AutoCloseable {
             if (writes && !leases.containsKey(Fleet.API)) {
                 leases.put(Fleet.API, connection.lease(holder, false));
             }
-            requests.addAndGet(batch.ops().size() + batch.reads().size());
             var guarded = new GuardedWatch(batch.ops(), watch, () -> mine != released, () -> {
                 requireUnderWay(Fleet.API, mine);
                 Leases.requireMajority(access.cluster().masters(), leases);
@@ -379,11 +377,6 @@ public final class Connections implements AutoCloseable {
     /** The number of remote executions so far, on hosts. */
     int executions() {
         return executions.get();
-    }
-
-    /** The number of requests to the Kubernetes API so far. */
-    int requests() {
-        return requests.get();
     }
 
     @Override

@@ -32,13 +32,7 @@ final class FirstFailure {
         this.listener = listener;
     }
 
-    /** The failure; null if there is none. */
-    @Nullable
-    Failure get() {
-        return failure;
-    }
-
-    /** The same, for the end of a run. If the API does not answer, the masters' logs may tell why. */
+    /** The failure at the end of a run; null if there is none. If the API does not answer, the masters' logs may tell why. */
     @Nullable
     Failure explained(Cluster cluster, Facts facts, Survey survey) throws InterruptedException {
         var first = failure;

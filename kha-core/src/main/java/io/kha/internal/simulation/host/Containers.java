@@ -97,10 +97,6 @@ public final class Containers {
         return List.copyOf(boxes.keySet());
     }
 
-    boolean has(String name) {
-        return boxes.containsKey(name);
-    }
-
     /** The programs that run now, by container. */
     public Map<String, Launch> launches() {
         var launches = new TreeMap<String, Launch>();

@@ -100,10 +100,6 @@ final class KubeadmConfig {
                 .orElseGet(Json::object);
     }
 
-    boolean has(String kind) {
-        return documents.stream().anyMatch(d -> d.path("kind").asText().equals(kind));
-    }
-
     /** The flag's values, separated by commas. */
     Set<String> list(String flag) {
         return new LinkedHashSet<>(List.of(Flags.value(argv, flag).split(",")));
