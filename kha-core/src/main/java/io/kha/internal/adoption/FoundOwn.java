@@ -16,6 +16,7 @@ import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Matches;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.net.URI;
@@ -130,11 +131,7 @@ public final class FoundOwn {
     }
 
     private static List<String> all(String pattern, String text) {
-        return Pattern.compile(pattern)
-                .matcher(text)
-                .results()
-                .map(it -> it.group(1))
-                .toList();
+        return Matches.of(Pattern.compile(pattern), text).toList();
     }
 
     private static Optional<Integer> number(String pattern, String text) {

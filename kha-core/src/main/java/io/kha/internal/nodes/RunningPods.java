@@ -1,5 +1,6 @@
 package io.kha.internal.nodes;
 
+import io.kha.internal.util.Matches;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.regex.Pattern;
@@ -41,11 +42,8 @@ public final class RunningPods {
     }
 
     private static boolean runsInAnother(Seen master, Read.Command read, String program, String hash) {
-        var hashes = Pattern.compile(processName(program) + " pods/(\\w+)/")
-                .matcher(master.get(read).out())
-                .results()
-                .map(found -> found.group(1))
-                .toList();
+        var process = Pattern.compile(processName(program) + " pods/(\\w+)/");
+        var hashes = Matches.of(process, master.get(read).out()).toList();
         return !hashes.isEmpty() && !hashes.contains(hash);
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.render;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Matches;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,7 +92,7 @@ public final class NginxConfig {
 
     /** The addresses of all masters that a configuration or {@link #ALL} has, in its order. */
     public static List<String> masters(String text) {
-        return BACKUP.matcher(text).results().map(found -> found.group(1)).toList();
+        return Matches.of(BACKUP, text).toList();
     }
 
     /** The port of a node's proxy with this configuration; empty for any other text. */

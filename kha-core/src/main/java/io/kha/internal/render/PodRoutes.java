@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import io.kha.Host;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.util.Matches;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,17 +62,14 @@ public final class PodRoutes {
         if (!script.contains(" via " + address + " ")) { // a fast test first: most programs have no route to a new node
             return Optional.empty();
         }
-        return Pattern.compile(
-                        "^(?:\\$ip )?route replace (\\S+) via " + Pattern.quote(address) + " ", Pattern.MULTILINE)
-                .matcher(script)
-                .results()
-                .map(route -> route.group(1))
-                .findFirst();
+        var route = Pattern.compile(
+                "^(?:\\$ip )?route replace (\\S+) via " + Pattern.quote(address) + " ", Pattern.MULTILINE);
+        return Matches.of(route, script).findFirst();
     }
 
     /** The addresses of the nodes to which a program has routes. */
     public static List<String> addresses(String script) {
-        return ROUTE.matcher(script).results().map(route -> route.group(1)).toList();
+        return Matches.of(ROUTE, script).toList();
     }
 
     /** The unit's text. */

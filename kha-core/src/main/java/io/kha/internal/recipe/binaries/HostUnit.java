@@ -18,6 +18,7 @@ import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
@@ -145,9 +146,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
             ops.remove(restart); // systemd starts a leader again that has lost its lease
         }
         if (ops.contains(restart)) {
-            SENT.matcher(seen.text(program.unitPath()))
-                    .results()
-                    .map(old -> old.group(1))
+            Matches.of(SENT, seen.text(program.unitPath()))
                     .filter(old -> !old.equals(path))
                     .forEach(old -> ops.add(new Op.Remove(old)));
             ops.add(health().await());

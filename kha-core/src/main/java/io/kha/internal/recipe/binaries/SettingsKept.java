@@ -17,6 +17,7 @@ import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -89,10 +90,7 @@ public final class SettingsKept extends NamedStep {
         Function<String, Optional<String>> running = flag -> Optional.ofNullable(
                         cluster.node(seen.host()).kubeletArgs().get(flag))
                 .filter(value -> UnitFiles.has(unit, "--" + flag + "=" + value, cluster))
-                .or(() -> Pattern.compile("--" + flag + "=([^\\s\"']+)")
-                        .matcher(unit)
-                        .results()
-                        .map(found -> found.group(1))
+                .or(() -> Matches.of(Pattern.compile("--" + flag + "=([^\\s\"']+)"), unit)
                         .findFirst());
         return unit.contains(UnitFiles.HEAD) ? KubeletState.moved(seen.host(), cluster, running) : Optional.empty();
     }

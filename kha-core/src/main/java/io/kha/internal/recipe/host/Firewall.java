@@ -12,6 +12,7 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -119,10 +120,7 @@ public final class Firewall extends NamedStep {
     }
 
     private static Set<String> trusted(Seen seen) {
-        return SOURCE.matcher(seen.get(ZONES).out())
-                .results()
-                .map(found -> found.group(1))
-                .collect(Collectors.toSet());
+        return Matches.of(SOURCE, seen.get(ZONES).out()).collect(Collectors.toSet());
     }
 
     /**

@@ -5,6 +5,7 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.util.Matches;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
@@ -66,7 +67,7 @@ record RouterAdvertisements(SortedMap<String, String> settings) {
         if (!answer.ok() && answer.exit() != CommandAnswer.NO_PROGRAM) {
             throw CommandOutput.unknown(seen, read);
         }
-        return device.matcher(answer.out()).results().map(found -> found.group(1));
+        return Matches.of(device, answer.out());
     }
 
     /** The lines for a file in sysctl.d. */

@@ -16,6 +16,7 @@ import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -73,11 +74,7 @@ public final class BridgeNetwork extends NamedStep {
     }
 
     private static Optional<String> subnet(Seen seen, IpFamily family) {
-        return SUBNET.matcher(seen.text(BridgeCni.PATH))
-                .results()
-                .map(found -> found.group(1))
-                .filter(family::has)
-                .findFirst();
+        return Matches.of(SUBNET, seen.text(BridgeCni.PATH)).filter(family::has).findFirst();
     }
 
     /** The subnets that nodes have. For a node that does not answer, the routes of other nodes tell. */

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -46,10 +47,7 @@ public final class EncryptionFile {
         var flags = cluster.binaries().isPresent()
                 ? UnitFiles.flagFile(UnitProgram.APISERVER, cluster)
                 : Apiservers.MANIFEST.path();
-        return FLAG.matcher(seen.text(flags))
-                .results()
-                .map(found -> found.group(1))
-                .findFirst();
+        return Matches.of(FLAG, seen.text(flags)).findFirst();
     }
 
     public static Decision foreign(Seen seen, String path) {

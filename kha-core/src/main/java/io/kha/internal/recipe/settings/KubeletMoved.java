@@ -13,6 +13,7 @@ import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -51,9 +52,7 @@ public final class KubeletMoved extends FixedReadsStep implements MaintenanceSte
             return Decision.satisfied();
         }
         var host = seen.host();
-        var other = ADDRESS.matcher(seen.text(FLAGS))
-                .results()
-                .map(found -> found.group(1))
+        var other = Matches.of(ADDRESS, seen.text(FLAGS))
                 .reduce((first, last) -> last)
                 .filter(flag -> hasMoved(List.of(flag.split(",")), host, fleet.cluster()))
                 .map("the kubelet has the address "::concat);

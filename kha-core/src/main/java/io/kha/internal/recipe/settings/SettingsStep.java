@@ -15,6 +15,7 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -177,9 +178,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
 
     /** The same with only those of kha's default flags that the apiserver runs with. */
     public static HostScript script(String name, Seen seen, Cluster cluster, Predicate<String> running) {
-        var driver = DRIVER.matcher(seen.text("/var/lib/kubelet/config.yaml"))
-                .results()
-                .map(found -> found.group(1))
+        var driver = Matches.of(DRIVER, seen.text("/var/lib/kubelet/config.yaml"))
                 .findFirst()
                 .orElse("");
         return HostScript.of(name)

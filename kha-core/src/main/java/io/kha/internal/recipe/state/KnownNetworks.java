@@ -4,6 +4,7 @@ import io.kha.Chart;
 import io.kha.Cni;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ public final class KnownNetworks {
 
     /** Those whose configurations a path or a text names. */
     public static List<String> in(String text) {
-        return FILE.matcher(text).results().map(found -> found.group(1)).toList();
+        return Matches.of(FILE, text).toList();
     }
 
     /** Those that a definition's network writes; empty if it is another network. */

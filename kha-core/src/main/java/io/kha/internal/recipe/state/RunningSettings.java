@@ -15,6 +15,7 @@ import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -66,7 +67,7 @@ public record RunningSettings(Seen master, Cluster cluster) {
     }
 
     private static Optional<String> first(Pattern pattern, String text) {
-        return pattern.matcher(text).results().map(found -> found.group(1)).findFirst();
+        return Matches.of(pattern, text).findFirst();
     }
 
     private Optional<String> noted(String setting) {

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -157,10 +158,7 @@ public final class SystemPorts extends NamedStep {
 
     /** The ports that the default zone opens to all, so not those of rich rules. Where the settings are a link, as on Fedora, any zone counts. */
     private static Stream<PortRange> inFirewalld(Seen seen) {
-        var zone = DEFAULT_ZONE
-                .matcher(seen.text(FIREWALLD_SETTINGS.path()))
-                .results()
-                .map(found -> found.group(1))
+        var zone = Matches.of(DEFAULT_ZONE, seen.text(FIREWALLD_SETTINGS.path()))
                 .findFirst();
         return PORT.matcher(seen.get(ZONES).out().replaceAll("(?s)<rule\\b.*?</rule>", ""))
                 .results()

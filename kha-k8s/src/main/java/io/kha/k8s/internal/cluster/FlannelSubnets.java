@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.util.Matches;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -38,9 +39,7 @@ final class FlannelSubnets extends ApiCheck {
         }
         var nodes = NodesAsDefined.nodes(api, fleet.cluster());
         for (var host : fleet.answering(NodesReady.nodes(fleet.cluster()))) {
-            var subnets = SUBNET.matcher(fleet.seen(host).text(SUBNETS.path()))
-                    .results()
-                    .map(found -> found.group(1))
+            var subnets = Matches.of(SUBNET, fleet.seen(host).text(SUBNETS.path()))
                     .toList();
             Stream.ofNullable(nodes.get(host))
                     .filter(node -> !subnets.isEmpty())
