@@ -3,12 +3,11 @@ package io.kha.internal.engine;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import io.kha.internal.util.SecretRule;
+import io.kha.internal.util.TextDigest;
 import io.kha.transport.Content;
-import io.kha.transport.Digests;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -91,7 +90,7 @@ final class DiffText {
         if (!ours && !edits(old, wanted)) {
             var lines = new ArrayList<String>();
             lines.add("  - " + old.size() + " lines that are not kha's, sha256 "
-                    + Digests.sha256(before.getBytes(StandardCharsets.UTF_8)).substring(0, 12));
+                    + TextDigest.of(before).substring(0, 12));
             wanted.forEach(line -> lines.add("  + " + masked.apply(line)));
             return lines;
         }

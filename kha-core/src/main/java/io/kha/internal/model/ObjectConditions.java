@@ -3,9 +3,8 @@ package io.kha.internal.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
-import io.kha.transport.Digests;
+import io.kha.internal.util.TextDigest;
 import io.kha.transport.Op;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +31,7 @@ public final class ObjectConditions {
 
     /** Each object of the list has this value under {@code data["ca.crt"]}. */
     public static String authority(String value) {
-        return AUTHORITY + Digests.sha256(value.getBytes(StandardCharsets.UTF_8));
+        return AUTHORITY + TextDigest.of(value);
     }
 
     /** A line for each object that lacks the condition; empty for other conditions. Shows no content: the list may have Secrets. */

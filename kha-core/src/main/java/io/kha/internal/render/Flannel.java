@@ -6,9 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.util.TextDigest;
 import io.kha.internal.util.YamlTrees;
-import io.kha.transport.Digests;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -65,7 +64,7 @@ public final class Flannel {
                             .anyMatch(taint -> taint.effect().equals("NoExecute"))) {
                         fields(object, "/spec/template/spec/tolerations/0").remove("effect");
                     }
-                    fields(object, "/spec/template/metadata/annotations").put("io.kha/config", digest(network + cni));
+                    fields(object, "/spec/template/metadata/annotations").put("io.kha/config", TextDigest.of(network + cni));
                     if (!cluster.kubernetes()
                             .atLeast(1, 17)) { // before 1.17 only kube-system could use this class (kubernetes#76310)
                         fields(object, "/spec/template/spec").remove("priorityClassName");
@@ -110,9 +109,5 @@ public final class Flannel {
 
     private static ObjectNode fields(JsonNode object, String pointer) {
         return (ObjectNode) object.requiredAt(pointer);
-    }
-
-    private static String digest(String text) {
-        return Digests.sha256(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -4,8 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.releases.Release;
-import io.kha.transport.Digests;
-import java.nio.charset.StandardCharsets;
+import io.kha.internal.util.TextDigest;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -54,7 +53,7 @@ public final class KubeletUnit {
                         .map(f -> " \\\n    " + SystemdText.argument("--" + f.getKey() + "=" + f.getValue()))
                         .collect(Collectors.joining())
                 + "\n";
-        var digest = Digests.sha256(command.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        var digest = TextDigest.of(command).substring(0, 16);
         // over HTTP/2 these kubelets wait for a dead apiserver for minutes (kubernetes#48638)
         return "# Written by kha.\n[Service]\nEnvironment=KHA_CONFIG=" + digest + " DISABLE_HTTP2=true\n" + command;
     }

@@ -4,8 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Pool;
 import io.kha.Taint;
-import io.kha.transport.Digests;
-import java.nio.charset.StandardCharsets;
+import io.kha.internal.util.TextDigest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,7 +45,7 @@ public final class PoolKubelet {
     }
 
     public static String folder(String dropIn) {
-        return FOLDER + Digests.sha256(dropIn.getBytes(StandardCharsets.UTF_8)).substring(0, 12);
+        return FOLDER + TextDigest.of(dropIn).substring(0, 12);
     }
 
     /** The drop-in in a folder. The kubelet reads only files with this ending. */

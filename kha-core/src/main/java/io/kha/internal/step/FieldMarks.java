@@ -4,8 +4,7 @@ import static io.kha.internal.util.JsonTrees.orMissing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.kha.transport.Digests;
-import java.nio.charset.StandardCharsets;
+import io.kha.internal.util.TextDigest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +62,7 @@ public final class FieldMarks {
             }
             // A blank value that the next manifest fills is new, even if the API has dropped it.
             boolean blank = ObjectChanges.isBlank(value);
-            var mark = Digests.sha256((blank + path + "/" + key).getBytes(StandardCharsets.UTF_8));
+            var mark = TextDigest.of(blank + path + "/" + key);
             into.add(new Field(
                     mark.substring(0, LENGTH), below, blank, !there.containsKey(key) && !live.isMissingNode()));
             collect(path + "/" + key, below, value, there.getOrDefault(key, MissingNode.getInstance()), into);

@@ -8,10 +8,10 @@ import io.kha.Secret;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.TextDigest;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.io.ByteArrayInputStream;
@@ -102,7 +102,7 @@ record Rendering(Mode mode, String text, Chart chart) {
     private static String key(Chart chart, ChartFiles files, Fleet fleet) {
         var all = new StringBuilder(chart.namespace() + " " + fleet.cluster().kubernetes() + " " + files.source());
         files.ops().stream().flatMap(op -> Stream.ofNullable(op.content())).forEach(each -> all.append(each.sha256()));
-        return Digests.sha256(all.toString().getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        return TextDigest.of(all.toString()).substring(0, 16);
     }
 
     private static String unpacked(Secret packed, Chart chart, Host master) {

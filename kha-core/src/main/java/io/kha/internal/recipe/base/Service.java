@@ -1,12 +1,11 @@
 package io.kha.internal.recipe.base;
 
 import io.kha.internal.render.DigestDropIn;
+import io.kha.internal.util.TextDigest;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
-import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ public record Service(String unit, Map<String, String> files, List<String> execu
         new TreeMap<>(files)
                 .forEach((path, text) -> all.append(path).append('\n').append(text));
         uses.forEach(all::append);
-        return Digests.sha256(all.toString().getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        return TextDigest.of(all.toString()).substring(0, 16);
     }
 
     public List<Read<?>> reads() {

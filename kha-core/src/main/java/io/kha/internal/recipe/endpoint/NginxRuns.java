@@ -17,17 +17,16 @@ import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.TextDigest;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
-import io.kha.transport.Digests;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -203,8 +202,7 @@ public final class NginxRuns extends NamedStep {
                 Map.of(CONFIG, "/etc/nginx/nginx.conf:ro", ReadyApiservers.FOLDER, ReadyApiservers.FOLDER + ":ro"),
                 Map.of(
                         LABEL,
-                        Digests.sha256((image + config).getBytes(StandardCharsets.UTF_8))
-                                .substring(0, 16)));
+                        TextDigest.of(image + config).substring(0, 16)));
         var ops = new ArrayList<Op>(NeededOps.text(seen, CONFIG, config));
         var state = seen.get(new Read.Container(NAME));
         if (!state.running()

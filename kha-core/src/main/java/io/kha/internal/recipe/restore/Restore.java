@@ -14,15 +14,14 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.TextDigest;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
-import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,8 +113,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
         var backup = Optional.of(new Unpacked(contents, snapshot, bytes));
         var members = EtcdArguments.of(cluster, cluster.etcdMembers().get(0), cluster.etcdMembers(), false)
                 .members();
-        var prefix = Digests.sha256((snapshot.sha256() + members).getBytes(StandardCharsets.UTF_8))
-                        .substring(0, 12) + "-";
+        var prefix = TextDigest.of(snapshot.sha256() + members).substring(0, 12) + "-";
         var progress = new RestoreProgress(fleet);
         return progress.committed()
                 .filter(id -> id.startsWith(prefix) || progress.hasSnapshot(snapshot.sha256()))

@@ -5,10 +5,10 @@ import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.host.Trust;
+import io.kha.internal.util.TextDigest;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.transport.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -224,7 +224,7 @@ public final class EtcdClusters {
 
     /** A positive number that the text alone decides. */
     private static long id(String text) {
-        var digest = Digests.sha256(text.getBytes(StandardCharsets.UTF_8));
+        var digest = TextDigest.of(text);
         return Long.parseUnsignedLong(digest.substring(0, 15), 16);
     }
 }

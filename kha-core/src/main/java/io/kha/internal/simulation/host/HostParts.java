@@ -3,6 +3,7 @@ package io.kha.internal.simulation.host;
 import io.kha.internal.inventory.Elf;
 import io.kha.internal.simulation.base.Changes;
 import io.kha.internal.simulation.base.Late;
+import io.kha.internal.util.TextDigest;
 import io.kha.testing.Daemon;
 import io.kha.testing.SimulatedHost;
 import java.lang.invoke.VarHandle;
@@ -162,8 +163,7 @@ public final class HostParts {
         text("/etc/hosts", "127.0.0.1 localhost\n127.0.1.1 " + name + "\n");
         text(
                 "/etc/machine-id",
-                io.kha.transport.Digests.sha256(name.getBytes(StandardCharsets.UTF_8))
-                                .substring(0, 32) + "\n");
+                TextDigest.of(name).substring(0, 32) + "\n");
         text(
                 "/etc/os-release",
                 "PRETTY_NAME=\"Debian GNU/Linux forky/sid\"\nID=debian\nVERSION_CODENAME=forky\n"); // has containerd 2

@@ -8,11 +8,10 @@ import io.kha.Dns;
 import io.kha.Problem;
 import io.kha.internal.util.Corefile;
 import io.kha.internal.util.Quantities;
+import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Seen;
-import io.kha.transport.Digests;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -212,7 +211,7 @@ final class DnsChanges {
     }
 
     private static String digest(String text) {
-        return Digests.sha256(text.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        return TextDigest.of(text).substring(0, 16);
     }
 
     private static JsonObject child(JsonObject parent, String key) {

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import com.google.gson.Gson;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
@@ -11,10 +12,8 @@ import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
-import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -117,8 +116,7 @@ final class DnsSpread extends ApiStep {
     }
 
     private static String digest(List<String> names) {
-        return Digests.sha256(String.join(",", names).getBytes(StandardCharsets.UTF_8))
-                .substring(0, 8);
+        return TextDigest.of(String.join(",", names)).substring(0, 8);
     }
 
     /** After a restore such pods look Ready. Kubernetes replaces them a minute later, wherever it likes. */

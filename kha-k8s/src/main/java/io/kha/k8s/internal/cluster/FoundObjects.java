@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import com.google.gson.JsonObject;
 import io.kha.internal.step.TakenOver;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Kinds;
 import io.kha.k8s.internal.objects.ManagedFields;
@@ -10,7 +11,6 @@ import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
-import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
@@ -39,8 +39,7 @@ final class FoundObjects {
     private FoundObjects() {}
 
     static String key(String path) {
-        return Digests.sha256(Kinds.identity(path).getBytes(StandardCharsets.UTF_8))
-                .substring(0, 32);
+        return TextDigest.of(Kinds.identity(path)).substring(0, 32);
     }
 
     /** The copies that the cluster has, by their keys. */

@@ -1,9 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
 import com.google.gson.Gson;
+import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.json.Doc;
-import io.kha.transport.Digests;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,7 +42,7 @@ record KubeProxyConfig(Map<String, String> data) {
 
     /** The digest of all of it. */
     String digest() {
-        return Digests.sha256(new Gson().toJson(new TreeMap<>(data)).getBytes(StandardCharsets.UTF_8));
+        return TextDigest.of(new Gson().toJson(new TreeMap<>(data)));
     }
 
     private String kubeconfig() {

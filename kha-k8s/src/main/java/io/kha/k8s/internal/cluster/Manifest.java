@@ -8,6 +8,7 @@ import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
@@ -17,10 +18,8 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Digests;
 import io.kha.transport.Read;
 import java.lang.ref.WeakReference;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -133,8 +132,7 @@ final class Manifest extends ApiStep implements Destructive {
                 .map(given -> (source.isEmpty() ? "the given manifest" : source)
                         + (desired(cluster).stream().anyMatch(Desired::isSecret)
                                 ? ": "
-                                : " (sha256 " + Digests.sha256(given.getBytes(StandardCharsets.UTF_8)) + "): "))
-                .orElse("");
+                                : " (sha256 " + TextDigest.of(given) + "): ")).orElse("");
     }
 
     private List<Desired> desired(Cluster cluster) {

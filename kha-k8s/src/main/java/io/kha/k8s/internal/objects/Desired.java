@@ -5,12 +5,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kha.KhaException;
 import io.kha.internal.step.ObjectChanges;
+import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.transport.Content;
-import io.kha.transport.Digests;
 import io.kha.transport.Op;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -43,7 +42,7 @@ public record Desired(String name, String list, String path, String digest, Stri
 
     /** An object of a manifest, with its digest. */
     public static Desired digested(Doc object, Kinds kinds, Kinds.Resource resource) {
-        var digest = Digests.sha256(compared(object, kinds).toString().getBytes(StandardCharsets.UTF_8));
+        var digest = TextDigest.of(compared(object, kinds).toString());
         return of(object, resource, digest, annotated(object, digest));
     }
 
