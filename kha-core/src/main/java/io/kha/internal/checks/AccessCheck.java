@@ -40,7 +40,7 @@ final class AccessCheck implements Check {
         var proxy = draft.system().proxy();
         if (proxy.isEmpty()) {
             findings.error(where, "the hosts have no proxy", "set system.proxy, or remove this setting");
-        } else if (draft.version().filter(v -> !new Release(v).takesPatches()).isPresent()) {
+        } else if (VersionCheck.lacks(draft, Release::takesPatches)) {
             findings.error(where, "the setting needs Kubernetes 1.22 or later", "remove it");
         } else if (draft.binaries() == null && proxy.get().password().isPresent()) {
             findings.error(
@@ -88,9 +88,7 @@ final class AccessCheck implements Check {
         } else if (registry.endsWith(".docker.io") || registry.equals("hub.docker.com")) {
             findings.error(
                     where, "images of Docker Hub have the registry docker.io, not " + registry, "write docker.io");
-        } else if (draft.effectiveRuntime()
-                        .filter(runtime -> runtime.engine() == Engine.DOCKER)
-                        .isPresent()
+        } else if (draft.uses(Engine.DOCKER)
                 && draft.images().mirrors().values().stream()
                         .flatMap(List::stream)
                         .anyMatch(mirror -> mirror.endsWith("//" + registry))) {

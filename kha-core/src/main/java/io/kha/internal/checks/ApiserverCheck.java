@@ -38,9 +38,7 @@ final class ApiserverCheck implements Check {
     }
 
     static void offered(String where, Draft draft, Findings findings) {
-        if (draft.version()
-                .filter(version -> !new Release(version).isMaintained())
-                .isPresent()) {
+        if (VersionCheck.lacks(draft, Release::isMaintained)) {
             findings.error(where, "the setting needs Kubernetes 1.15 or later", "remove the setting");
         }
     }

@@ -78,9 +78,7 @@ final class BinariesCheck implements Check {
                     "flanneld " + version + " may add no rule for forwarding, and Docker drops forwarded packets",
                     "use 0.10.0 or later, or accept the pods' network in the chain FORWARD");
         }
-        if (draft.effectiveRuntime()
-                .filter(runtime -> runtime.engine() != Engine.DOCKER)
-                .isPresent()) {
+        if (draft.uses(Engine.CONTAINERD)) {
             findings.error(
                     where,
                     "flanneld as a unit connects Docker's bridges, but the runtime is containerd",

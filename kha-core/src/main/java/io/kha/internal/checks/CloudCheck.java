@@ -27,7 +27,7 @@ final class CloudCheck implements Check {
         if (cloud == null) {
             return;
         }
-        if (draft.version().filter(v -> !new Release(v).isMaintained()).isPresent()) {
+        if (VersionCheck.lacks(draft, Release::isMaintained)) {
             findings.error(
                     WHERE,
                     "kha has no cloud provider for Kubernetes before 1.15",

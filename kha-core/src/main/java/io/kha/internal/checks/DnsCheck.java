@@ -34,7 +34,7 @@ final class DnsCheck implements Check {
                     "dns",
                     "the cluster has no DNS that could take these settings",
                     "remove dns, or let binaries install the DNS");
-        } else if (draft.version().filter(v -> !new Release(v).hasCoreDns()).isPresent()) {
+        } else if (VersionCheck.lacks(draft, Release::hasCoreDns)) {
             findings.error(
                     "dns",
                     "the settings are for the Deployment coredns, and Kubernetes before 1.11 has kube-dns instead",

@@ -132,10 +132,7 @@ final class DualStackCheck implements Check {
                         WHERE,
                         "Kubernetes " + version + " has no stable dual stack",
                         "use Kubernetes 1.23 or later, or one family"));
-        if (draft.cloudProvider() != null
-                && draft.version()
-                        .filter(version -> !new Release(version).cloudTakesTwoAddresses())
-                        .isPresent()) {
+        if (draft.cloudProvider() != null && VersionCheck.lacks(draft, Release::cloudTakesTwoAddresses)) {
             findings.error(
                     WHERE,
                     "before Kubernetes 1.29, a kubelet with a cloud provider refuses two addresses",

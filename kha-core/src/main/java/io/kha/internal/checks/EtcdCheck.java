@@ -81,10 +81,7 @@ final class EtcdCheck implements Check {
         etcd.image().ifPresent(i -> findings.image("etcd.image", i));
         etcd.programs().ifPresent(given -> Architecture.all(given).forEach(folder -> programs(folder, findings)));
         draft.effectiveRuntime().ifPresent(runtime -> withoutEffect(etcd, runtime, findings));
-        if (etcd.mode() == Etcd.Mode.CONTAINER
-                && draft.effectiveRuntime()
-                        .filter(r -> r.engine() != Engine.DOCKER)
-                        .isPresent()) {
+        if (etcd.mode() == Etcd.Mode.CONTAINER && draft.uses(Engine.CONTAINERD)) {
             findings.error(
                     "etcd",
                     "etcd in a container needs Docker, but the runtime is containerd",
@@ -104,9 +101,7 @@ final class EtcdCheck implements Check {
         if (draft.binaries() != null) {
             findings.error("etcd", "a stacked etcd needs kubeadm, but the definition has binaries", external);
         }
-        if (draft.version()
-                .filter(version -> !new Release(version).stacksEtcd())
-                .isPresent()) {
+        if (VersionCheck.lacks(draft, Release::stacksEtcd)) {
             findings.error(
                     "etcd", "a stacked etcd needs Kubernetes 1.22 or later", "upgrade Kubernetes, or " + external);
         }

@@ -23,9 +23,7 @@ final class HardeningCheck implements Check {
         if (hardening == null) {
             return;
         }
-        if (draft.version()
-                .filter(version -> !new Release(version).hasPodSecurity())
-                .isPresent()) {
+        if (VersionCheck.lacks(draft, Release::hasPodSecurity)) {
             findings.error(
                     WHERE,
                     "hardening needs Kubernetes 1.25 or later, for the pod security standards",

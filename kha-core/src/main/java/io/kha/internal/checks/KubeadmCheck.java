@@ -38,7 +38,7 @@ final class KubeadmCheck implements Check {
         }
         if (draft.binaries() != null) {
             findings.error(where, "a cluster from binaries runs no kubeadm", "remove the setting");
-        } else if (draft.version().filter(v -> !new Release(v).hasTimeouts()).isPresent()) {
+        } else if (VersionCheck.lacks(draft, Release::hasTimeouts)) {
             findings.error(where, "the limits of kubeadm are fixed before Kubernetes 1.13", "remove the setting");
         }
     }

@@ -25,8 +25,7 @@ final class KubeletServingCheck implements Check {
             unsigned(draft, findings);
             return;
         }
-        if (draft.binaries() == null
-                && draft.version().filter(v -> !new Release(v).isMaintained()).isPresent()) {
+        if (draft.binaries() == null && VersionCheck.lacks(draft, Release::isMaintained)) {
             findings.error(
                     KubeletServing.SETTING,
                     "with kubeadm, serving certificates for kubelets need Kubernetes 1.15 or later",

@@ -70,8 +70,7 @@ final class MaintenanceCheck implements Check {
     }
 
     private static void gates(String where, List<Gate> gates, Draft draft, Findings findings) {
-        if (!gates.isEmpty()
-                && draft.version().filter(v -> !new Release(v).isMaintained()).isPresent()) {
+        if (!gates.isEmpty() && VersionCheck.lacks(draft, Release::isMaintained)) {
             findings.error(where, "nodes before Kubernetes 1.15 cannot be drained by kha", "remove the gates");
         }
         for (int i = 0; i < gates.size(); i++) {
@@ -135,7 +134,7 @@ final class MaintenanceCheck implements Check {
                         Shown.quoted(name) + " is not a name of up to 100 letters, digits, blanks, ., _, : and -",
                         "use a name such as 2026-12");
             }
-            if (draft.version().filter(v -> !new Release(v).isMaintained()).isPresent()) {
+            if (VersionCheck.lacks(draft, Release::isMaintained)) {
                 findings.error(
                         "maintenance.hostUpdate",
                         "nodes before Kubernetes 1.15 cannot be drained by kha",

@@ -17,10 +17,7 @@ final class PatchCheck implements Check {
         draft.kubeadm().patches().forEach((name, text) -> {
             var where = "kubeadm.patches." + Shown.plain(name);
             var parts = NAME.matcher(name);
-            if (draft.binaries() != null
-                    || draft.version()
-                            .filter(version -> !new Release(version).takesPatches())
-                            .isPresent()) {
+            if (draft.binaries() != null || VersionCheck.lacks(draft, Release::takesPatches)) {
                 findings.error(where, "patches need kubeadm, and Kubernetes 1.22 or later", "remove the patch");
             } else if (name.startsWith("kubeletconfiguration")) {
                 findings.error(

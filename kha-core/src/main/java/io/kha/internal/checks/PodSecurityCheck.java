@@ -31,7 +31,7 @@ final class PodSecurityCheck {
                         "use one of " + String.join(", ", PodSecurity.LEVELS));
                 return;
             }
-            if (draft.version().filter(v -> !new Release(v).hasPodSecurity()).isPresent()) {
+            if (VersionCheck.lacks(draft, Release::hasPodSecurity)) {
                 findings.error(
                         where,
                         "the pod security standards need Kubernetes 1.25 or later",

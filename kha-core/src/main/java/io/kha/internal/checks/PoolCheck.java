@@ -66,7 +66,7 @@ final class PoolCheck implements Check {
             kubelet(where, pool, draft, findings);
             pool.maxUnavailable().ifPresent(most -> MaintenanceCheck.share(where + ".maxUnavailable", most, findings));
         }
-        if (draft.version().filter(v -> !new Release(v).isMaintained()).isPresent()) {
+        if (VersionCheck.lacks(draft, Release::isMaintained)) {
             Map.of("pools", !draft.pools().isEmpty(), "mastersRunPods", draft.mastersRunPods()).entrySet().stream()
                     .filter(Map.Entry::getValue)
                     .map(Map.Entry::getKey)
@@ -200,9 +200,7 @@ final class PoolCheck implements Check {
         var flags = draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
         if (!pool.kubelet().isEmpty() && draft.binaries() == null) {
             var instead = "use the pool's kubeletArgs, such as max-pods";
-            if (draft.version()
-                    .filter(v -> !new Release(v).kubeletReadsDropIns())
-                    .isPresent()) {
+            if (VersionCheck.lacks(draft, Release::kubeletReadsDropIns)) {
                 findings.error(where + ".kubelet", "before 1.30 all kubelets of kubeadm have the same fields", instead);
             } else if (flags.containsKey("config-dir") || pool.kubeletArgs().containsKey("config-dir")) {
                 findings.error(

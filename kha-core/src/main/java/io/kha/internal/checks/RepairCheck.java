@@ -25,7 +25,7 @@ final class RepairCheck implements Check {
                         Shown.quoted(name) + " is not a master, a worker or a member of etcd",
                         "give the name or the address of one of them (" + Lists.few(names)
                                 + "); name a host that will not come back only in leaving"));
-        if (draft.version().filter(v -> !new Release(v).isMaintained()).isPresent()) {
+        if (VersionCheck.lacks(draft, Release::isMaintained)) {
             findings.error(WHERE, "nodes before Kubernetes 1.15 cannot be drained by kha", "remove the setting");
         }
         if (lacksMajority(draft.etcdMembers(), out)) {

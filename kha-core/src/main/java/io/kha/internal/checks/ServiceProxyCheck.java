@@ -33,10 +33,7 @@ final class ServiceProxyCheck implements Check {
                     "the cluster has no kube-proxy that could take these fields",
                     "remove the fields, or remove serviceProxy");
         }
-        if (draft.binaries() == null
-                && draft.version()
-                        .filter(v -> !new Release(v).worksWithoutKubeProxy())
-                        .isPresent()) {
+        if (draft.binaries() == null && VersionCheck.lacks(draft, Release::worksWithoutKubeProxy)) {
             findings.error(
                     WHERE,
                     "kubeadm before 1.19 installs kube-proxy at every upgrade",

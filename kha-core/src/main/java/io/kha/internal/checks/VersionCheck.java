@@ -6,6 +6,7 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Engine;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -70,5 +71,10 @@ final class VersionCheck implements Check {
 
     private static String release(Version v) {
         return v.major() + "." + v.minor() + "." + v.patch();
+    }
+
+    /** Whether the draft's release lacks a feature. False without a valid version, which is an error of its own. */
+    static boolean lacks(Draft draft, Predicate<Release> feature) {
+        return draft.version().map(Release::new).filter(feature.negate()).isPresent();
     }
 }

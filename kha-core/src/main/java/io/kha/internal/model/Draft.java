@@ -25,6 +25,7 @@ import io.kha.SshLogin;
 import io.kha.Version;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
+import io.kha.transport.Engine;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.LinkedHashMap;
@@ -177,6 +178,11 @@ public record Draft(
     /** The container runtime that was set, else the version's default. */
     public Optional<ContainerRuntime> effectiveRuntime() {
         return runtime != null ? Optional.of(runtime) : version().map(ContainerRuntime::of);
+    }
+
+    /** Whether the runtime is known, and is this one. */
+    public boolean uses(Engine engine) {
+        return effectiveRuntime().filter(given -> given.engine() == engine).isPresent();
     }
 
     /** Whether these are the programs of a definition that names no source of Kubernetes. */
