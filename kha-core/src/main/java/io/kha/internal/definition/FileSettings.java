@@ -51,13 +51,7 @@ final class FileSettings {
                     .or(withMode(OF_SECRET), Optional::of),
             name -> Shown.plain(name) + ": {file: PATH}");
 
-    static final Section<Kubeadm, Kubeadm> OF_PROGRAMS = with(
-            with(
-                    with(Section.of(Kubeadm::defaults), "apiserver", Component.APISERVER),
-                    "controllerManager",
-                    Component.CONTROLLER_MANAGER),
-            "scheduler",
-            Component.SCHEDULER);
+    static final Section<Kubeadm, Kubeadm> OF_PROGRAMS = ComponentKeys.ofControlPlane(FileSettings::with);
 
     static final Section<Oidc, Oidc> OIDC = Section.<Oidc, String>by(
                     "",

@@ -10,16 +10,8 @@ import io.kha.internal.util.Shown;
 
 /** The keys for the settings of Kubernetes' own programs. */
 final class KubeadmSettings {
-    private static final Section<Kubeadm, Kubeadm> EXTRA_ARGS = args(
-            args(
-                    args(
-                            args(Section.of(Kubeadm::defaults), "apiserver", Component.APISERVER),
-                            "controllerManager",
-                            Component.CONTROLLER_MANAGER),
-                    "scheduler",
-                    Component.SCHEDULER),
-            "kubelet",
-            Component.KUBELET);
+    private static final Section<Kubeadm, Kubeadm> EXTRA_ARGS =
+            args(ComponentKeys.ofControlPlane(KubeadmSettings::args), "kubelet", Component.KUBELET);
 
     static final Section<Kubeadm, Kubeadm> KUBEADM = Section.of(Kubeadm::defaults)
             .key(

@@ -29,13 +29,7 @@ final class VolumeSettings {
                     Volume::readOnly,
                     (v, only) -> new Volume(v.hostPath(), v.mountPath(), only));
 
-    static final Section<Kubeadm, Kubeadm> VOLUMES = with(
-            with(
-                    with(Section.of(Kubeadm::defaults), "apiserver", Component.APISERVER),
-                    "controllerManager",
-                    Component.CONTROLLER_MANAGER),
-            "scheduler",
-            Component.SCHEDULER);
+    static final Section<Kubeadm, Kubeadm> VOLUMES = ComponentKeys.ofControlPlane(VolumeSettings::with);
 
     private VolumeSettings() {}
 
