@@ -2,6 +2,7 @@ package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.releases.Release;
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -41,7 +42,7 @@ public final class AddonEdits {
                     .flatMap(field -> leaves((path.isEmpty() ? "" : path + ".") + field.getKey(), field.getValue()));
         }
         return node.isArray()
-                ? Documents.items(node).flatMap(item -> leaves(path, item))
+                ? Lists.stream(node).flatMap(item -> leaves(path, item))
                 : node.isValueNode() && !node.isNull() ? Stream.of(path + "=" + node.asText()) : Stream.empty();
     }
 }

@@ -61,10 +61,6 @@ public final class Documents {
         return named;
     }
 
-    static Stream<JsonNode> items(JsonNode list) {
-        return Lists.stream(list);
-    }
-
     /** A document without the values that a test names by their paths, such as {@code a.b}, and without maps that are empty then. */
     static Map<String, Object> without(JsonNode document, BiPredicate<String, JsonNode> unwanted) {
         return without(document, "", unwanted);
@@ -86,7 +82,7 @@ public final class Documents {
 
     private static Object plain(JsonNode value) {
         if (value.isArray()) {
-            return items(value)
+            return Lists.stream(value)
                     .filter(item -> !item.isNull())
                     .map(Documents::plain)
                     .toList();

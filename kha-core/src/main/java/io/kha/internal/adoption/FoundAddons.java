@@ -7,6 +7,7 @@ import io.kha.Problem;
 import io.kha.internal.step.LiveObjects;
 import io.kha.internal.step.TakenOver;
 import io.kha.internal.util.Corefile;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +47,7 @@ public final class FoundAddons {
     private FoundAddons() {}
 
     private static Stream<JsonNode> record(Seen api, String name) {
-        return Documents.items(Documents.object(api, RECORDS).path("items"))
+        return Lists.stream(Documents.object(api, RECORDS).path("items"))
                 .filter(map -> map.at("/metadata/name").asText().equals("kha-" + name));
     }
 
@@ -65,7 +66,7 @@ public final class FoundAddons {
     public static boolean isTakenOver(JsonNode live, Seen api) {
         var recorded = record(api, "manifests")
                 .map(map -> map.at("/metadata/creationTimestamp").asText());
-        return Documents.items(Documents.object(api, COPIES).path("data"))
+        return Lists.stream(Documents.object(api, COPIES).path("data"))
                 .map(copy -> new String(Base64.getDecoder().decode(copy.asText()), StandardCharsets.UTF_8))
                 .map(Documents::first)
                 .filter(copy -> LiveObjects.uid(copy).equals(LiveObjects.uid(live)))
@@ -133,7 +134,7 @@ public final class FoundAddons {
 
     private static Map<String, String> amounts(Seen api, String kind, List<String> noted) {
         var amounts = new TreeMap<String, String>();
-        Documents.items(Documents.object(api, DNS).at("/spec/template/spec/containers"))
+        Lists.stream(Documents.object(api, DNS).at("/spec/template/spec/containers"))
                 .filter(container -> container.path("name").asText().equals("coredns"))
                 .flatMap(container -> container.at("/resources/" + kind).properties().stream())
                 .filter(amount -> noted.contains(kind + "." + amount.getKey()))

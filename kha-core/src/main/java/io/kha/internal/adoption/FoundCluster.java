@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -49,7 +50,7 @@ public record FoundCluster(
         var kubelet = document(api, KUBELET, "kubelet");
         var versioned = configMap(
                 "kubelet-config-" + settings.path("kubernetesVersion").asText().replaceAll("^v|\\.\\d+$", ""));
-        var nodes = Documents.items(Documents.object(api, NODES).path("items")).toList();
+        var nodes = Lists.stream(Documents.object(api, NODES).path("items")).toList();
         return new FoundCluster(
                 settings,
                 kubelet.isMissingNode() && READS.contains(versioned) ? document(api, versioned, "kubelet") : kubelet,
@@ -90,8 +91,8 @@ public record FoundCluster(
                 addresses(node).stream().findFirst().orElse(""));
     }
 
-    static List<String> addresses(JsonNode node) {
-        return Documents.items(node.at("/status/addresses"))
+    public static List<String> addresses(JsonNode node) {
+        return Lists.stream(node.at("/status/addresses"))
                 .filter(address -> address.path("type").asText().equals("InternalIP"))
                 .map(address -> Ip.canonical(address.path("address").asText()))
                 .toList();
@@ -145,7 +146,7 @@ public record FoundCluster(
     }
 
     List<String> etcdEndpoints() {
-        return Documents.items(externalEtcd().path("endpoints"))
+        return Lists.stream(externalEtcd().path("endpoints"))
                 .map(JsonNode::asText)
                 .toList();
     }

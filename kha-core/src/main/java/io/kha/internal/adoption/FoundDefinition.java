@@ -13,6 +13,7 @@ import io.kha.Programs;
 import io.kha.Wording;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -106,7 +107,7 @@ public final class FoundDefinition {
     }
 
     private static List<Kubeadm.Volume> volumes(FoundCluster found, String program) {
-        return Documents.items(found.section(program).path("extraVolumes"))
+        return Lists.stream(found.section(program).path("extraVolumes"))
                 .map(volume -> new Kubeadm.Volume(
                         volume.path("hostPath").asText(),
                         volume.path("mountPath").asText(),
@@ -155,7 +156,7 @@ public final class FoundDefinition {
 
     /** Adds the names and fields that do not follow from the rest. */
     private static Cluster withFields(Cluster cluster, FoundCluster found) {
-        var names = Documents.items(found.settings().at("/apiServer/certSANs"))
+        var names = Lists.stream(found.settings().at("/apiServer/certSANs"))
                 .map(JsonNode::asText)
                 .filter(name -> !ApiNames.of(cluster).contains(name))
                 .toArray(String[]::new);

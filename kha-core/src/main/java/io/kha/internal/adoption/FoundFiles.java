@@ -14,6 +14,7 @@ import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
@@ -221,12 +222,12 @@ public final class FoundFiles {
     }
 
     private static Hardening hardening(JsonNode admission) {
-        return Documents.items(admission.path("plugins"))
+        return Lists.stream(admission.path("plugins"))
                 .filter(FoundFiles::isPodSecurity)
                 .map(plugin -> Hardening.cis()
                         .podSecurity(
                                 plugin.at("/configuration/defaults/enforce").asText())
-                        .exempt(Documents.items(plugin.at("/configuration/exemptions/namespaces"))
+                        .exempt(Lists.stream(plugin.at("/configuration/exemptions/namespaces"))
                                 .map(JsonNode::asText)
                                 .filter(name -> !name.equals("kube-system"))
                                 .toArray(String[]::new)))
@@ -238,7 +239,7 @@ public final class FoundFiles {
         JsonNode rest = admission.deepCopy();
         if (rest.path("plugins") instanceof ArrayNode plugins) {
             plugins.removeAll()
-                    .addAll(Documents.items(admission.path("plugins"))
+                    .addAll(Lists.stream(admission.path("plugins"))
                             .filter(plugin -> !isPodSecurity(plugin))
                             .toList());
         }

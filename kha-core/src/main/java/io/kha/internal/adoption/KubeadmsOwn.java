@@ -2,6 +2,7 @@ package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.render.Templates;
+import io.kha.internal.util.Lists;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -13,7 +14,7 @@ final class KubeadmsOwn {
             Documents.first(Templates.text("kubeadm-own.yaml")).properties().stream()
                     .collect(Collectors.toUnmodifiableMap(
                             Map.Entry::getKey,
-                            list -> Pattern.compile(Documents.items(list.getValue())
+                            list -> Pattern.compile(Lists.stream(list.getValue())
                                     .map(JsonNode::asText)
                                     .collect(Collectors.joining("|")))));
 

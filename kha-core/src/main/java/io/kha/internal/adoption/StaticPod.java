@@ -2,6 +2,7 @@ package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -34,11 +35,11 @@ public record StaticPod(String program, JsonNode spec) {
 
     /** The folder of the host that is mounted at a path. */
     public Optional<String> hostPath(String mountPath) {
-        var names = Documents.items(container().path("volumeMounts"))
+        var names = Lists.stream(container().path("volumeMounts"))
                 .filter(mount -> mount.path("mountPath").asText().equals(mountPath))
                 .map(mount -> mount.path("name"))
                 .toList();
-        return Documents.items(spec.path("volumes"))
+        return Lists.stream(spec.path("volumes"))
                 .filter(volume -> names.contains(volume.path("name")))
                 .map(volume -> volume.at("/hostPath/path").asText())
                 .findFirst();
@@ -46,7 +47,7 @@ public record StaticPod(String program, JsonNode spec) {
 
     /** Where the host has a file of the container; the same path if no volume holds it. */
     public String onHost(String path) {
-        return Documents.items(container().path("volumeMounts"))
+        return Lists.stream(container().path("volumeMounts"))
                 .map(mount -> mount.path("mountPath").asText())
                 .filter(mount -> (path + "/").startsWith(folder(mount) + "/"))
                 .max(Comparator.comparing(String::length))
@@ -61,7 +62,7 @@ public record StaticPod(String program, JsonNode spec) {
 
     private List<String> words() {
         return Stream.of("command", "args")
-                .flatMap(field -> Documents.items(container().path(field)))
+                .flatMap(field -> Lists.stream(container().path(field)))
                 .map(JsonNode::asText)
                 .toList();
     }
@@ -96,12 +97,12 @@ public record StaticPod(String program, JsonNode spec) {
                                 > 1)
                 .forEach(flag -> edits.add("a second --" + flag));
         var mounted = section.path("extraVolumes").findValuesAsText("mountPath");
-        Documents.items(container().path("volumeMounts"))
+        Lists.stream(container().path("volumeMounts"))
                 .filter(mount -> !KubeadmsOwn.has("volumes", mount.path("name").asText()))
                 .map(mount -> mount.path("mountPath").asText())
                 .filter(path -> !mounted.contains(path))
                 .forEach(path -> edits.add("the volume " + path));
-        Documents.items(container().path("env"))
+        Lists.stream(container().path("env"))
                 .map(variable -> variable.path("name").asText())
                 .filter(name ->
                         !section.path("extraEnvs").findValuesAsText("name").contains(name))

@@ -109,7 +109,7 @@ public final class DeepVerification {
 
     private List<ProbePod> create(ProbeObjects objects, Fleet fleet) throws InterruptedException {
         var ready = objects.items(ApiLists.NODES.path()).stream()
-                .filter(DeepVerification::isReady)
+                .filter(ApiLists::isReady)
                 .map(ApiLists::name)
                 .collect(Collectors.toSet());
         var nodes = Where.nodes(cluster);
@@ -133,12 +133,6 @@ public final class DeepVerification {
             }
         }
         return pods;
-    }
-
-    private static boolean isReady(JsonNode node) {
-        return Lists.stream(node.at("/status/conditions"))
-                .anyMatch(each -> each.path("type").asText().equals("Ready")
-                        && each.path("status").asText().equals("True"));
     }
 
     private void notTried(Host node, String why) {

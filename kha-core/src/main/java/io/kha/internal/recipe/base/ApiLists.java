@@ -100,4 +100,10 @@ public final class ApiLists {
     public static Read.Api node(Host host) {
         return new Read.Api(ApiLists.NODES.path() + "/" + host.name());
     }
+
+    public static boolean isReady(JsonNode node) {
+        return Lists.stream(node.at("/status/conditions"))
+                .anyMatch(each -> each.path("type").asText().equals("Ready")
+                        && each.path("status").asText().equals("True"));
+    }
 }

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.workloads.MarkLosses;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,18 +56,9 @@ final class Scheduling {
         }
         var labels = labels(node, cluster);
         return taints.stream().filter(Taint::isStrict).allMatch(taint -> Lists.stream(pod.path("tolerations"))
-                        .anyMatch(toleration -> tolerates(toleration, taint)))
+                        .anyMatch(toleration -> MarkLosses.tolerates(toleration, taint)))
                 && pod.path("nodeSelector").properties().stream()
                         .allMatch(label -> label.getValue().asText().equals(labels.get(label.getKey()))
                                 || !defined.contains(label.getKey()));
-    }
-
-    private static boolean tolerates(JsonNode toleration, Taint taint) {
-        var key = toleration.path("key").asText("");
-        var effect = toleration.path("effect").asText("");
-        return (key.isEmpty() || key.equals(taint.key()))
-                && (effect.isEmpty() || effect.equals(taint.effect()))
-                && (toleration.path("operator").asText().equals("Exists")
-                        || toleration.path("value").asText("").equals(taint.value()));
     }
 }

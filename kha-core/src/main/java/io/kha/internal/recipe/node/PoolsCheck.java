@@ -10,7 +10,6 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -42,10 +41,7 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
     private static List<Host> asked(Fleet fleet) {
         var nodes = ApiLists.nodes(fleet);
         return PoolFieldsPlaced.nodes(fleet.cluster()).stream()
-                .filter(host -> Stream.ofNullable(nodes.get(host.name()))
-                        .flatMap(node -> Lists.stream(node.at("/status/conditions")))
-                        .anyMatch(condition -> condition.path("type").asText().equals("Ready")
-                                && condition.path("status").asText().equals("True")))
+                .filter(host -> Stream.ofNullable(nodes.get(host.name())).anyMatch(ApiLists::isReady))
                 .toList();
     }
 

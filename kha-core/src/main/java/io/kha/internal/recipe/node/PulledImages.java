@@ -6,6 +6,7 @@ import io.kha.Problem;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.host.ImageNames;
+import io.kha.internal.recipe.runtime.ContainerdFile;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.userfiles.GivenManifest;
@@ -32,9 +33,7 @@ public final class PulledImages {
         if (images.archives().isEmpty() && images.repository().isEmpty() || exists(fleet)) {
             return List.of();
         }
-        var given = fleet.inventory().archives().stream()
-                .flatMap(archive -> archive.images().stream())
-                .toList();
+        var given = ContainerdFile.archived(fleet);
         var pulled = needed(fleet.cluster())
                 .filter(image -> given.stream().noneMatch(name -> NeededImages.is(name, image)))
                 .collect(Collectors.joining(", "));

@@ -7,6 +7,7 @@ import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.ImageNames;
+import io.kha.internal.recipe.runtime.ContainerdFile;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
@@ -40,9 +41,7 @@ public final class SandboxImage {
     /** One warning for each image that hosts lack. */
     public static List<Problem> warnings(Fleet fleet) {
         var cluster = fleet.cluster();
-        var archived = fleet.inventory().archives().stream()
-                .flatMap(archive -> archive.images().stream())
-                .toList();
+        var archived = ContainerdFile.archived(fleet);
         var inArchives =
                 archived.stream().filter(name -> name.contains("/pause:")).findFirst();
         var pause = inArchives.or(() -> cluster.images()

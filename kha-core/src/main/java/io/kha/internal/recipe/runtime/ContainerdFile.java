@@ -29,7 +29,8 @@ public final class ContainerdFile {
                 .text();
     }
 
-    private static List<String> archived(Fleet fleet) {
+    /** The names of the images in the definition's archives. */
+    public static List<String> archived(Fleet fleet) {
         return fleet.inventory().archives().stream()
                 .flatMap(archive -> archive.images().stream())
                 .toList();

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
+import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.nodes.ServedPorts;
@@ -18,7 +19,6 @@ import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
-import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -109,10 +109,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
 
     /** Where apiservers ask a node's kubelet. */
     private static Optional<String> address(JsonNode node) {
-        return Lists.stream(node.at("/status/addresses"))
-                .filter(address -> address.path("type").asText().equals("InternalIP"))
-                .map(address -> Ip.canonical(address.path("address").asText()))
-                .findFirst();
+        return FoundCluster.addresses(node).stream().findFirst();
     }
 
     private static Decision refused(String what, String remedy) {

@@ -42,11 +42,12 @@ public final class Apiservers {
     }
 
     private static Read.Command readiness(Host master, Cluster cluster) {
-        return Read.passing(get(
-                        Kubeconfig.ADMIN,
-                        Names.apiserver(master, cluster),
-                        Release.of(cluster).previous().readiness())
-                .toArray(String[]::new));
+        return Read.passing(askReady(master, cluster).toArray(String[]::new));
+    }
+
+    private static List<String> askReady(Host master, Cluster cluster) {
+        var path = Release.of(cluster).previous().readiness();
+        return get(Kubeconfig.ADMIN, Names.apiserver(master, cluster), path);
     }
 
     /** Whether a master's control plane runs before the plan. */
@@ -61,11 +62,7 @@ public final class Apiservers {
     public static Op awaitReady(Host master, Cluster cluster) {
         return new Op.Await(
                 "the apiserver of " + master + " is ready",
-                Awaiting.program("kube-apiserver")
-                        .by(get(
-                                Kubeconfig.ADMIN,
-                                Names.apiserver(master, cluster),
-                                Release.of(cluster).previous().readiness())),
+                Awaiting.program("kube-apiserver").by(askReady(master, cluster)),
                 Duration.ofMinutes(6),
                 Duration.ofSeconds(1));
     }

@@ -48,10 +48,7 @@ public final class Roles {
 
     /** Removes old markers, which must not count for a new run that is interrupted. */
     public static List<Op> withoutMarks(Seen seen) {
-        return Roles.MARKS.stream()
-                .filter(each -> seen.file(each).exists())
-                .<Op>map(Op.Remove::new)
-                .toList();
+        return NeededOps.removed(seen, MARKS.toArray(String[]::new));
     }
 
     /** Whether kha has made the host a master and the host was not reset since. */

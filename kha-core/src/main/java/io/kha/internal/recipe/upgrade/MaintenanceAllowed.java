@@ -112,7 +112,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
         for (var host : hosts) {
             for (var node : nodes) {
                 var name = ApiLists.name(node);
-                if (name.equals(host.name()) && !fleet.answers(host) && isReady(node)) {
+                if (name.equals(host.name()) && !fleet.answers(host) && ApiLists.isReady(node)) {
                     return Optional.of(
                             Decision.refused(
                                     name,
@@ -129,11 +129,5 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
             }
         }
         return Optional.empty();
-    }
-
-    private static boolean isReady(JsonNode node) {
-        return node.at("/status/conditions").findParents("type").stream()
-                .anyMatch(c -> c.path("type").asText().equals("Ready")
-                        && c.path("status").asText().equals("True"));
     }
 }

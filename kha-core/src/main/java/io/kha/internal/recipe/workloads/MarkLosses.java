@@ -83,12 +83,15 @@ public record MarkLosses(Host host, JsonNode before, JsonNode after, List<Taint>
 
     /** Those of a pod that match a taint. */
     static Stream<JsonNode> tolerations(JsonNode pod, Taint taint) {
-        return Lists.stream(pod.at("/spec/tolerations"))
-                .filter(toleration -> List.of("", taint.effect())
-                                .contains(toleration.path("effect").asText(""))
-                        && List.of("", taint.key())
-                                .contains(toleration.path("key").asText(""))
-                        && (toleration.path("operator").asText().equals("Exists")
-                                || toleration.path("value").asText("").equals(taint.value())));
+        return Lists.stream(pod.at("/spec/tolerations")).filter(toleration -> tolerates(toleration, taint));
+    }
+
+    public static boolean tolerates(JsonNode toleration, Taint taint) {
+        var key = toleration.path("key").asText("");
+        var effect = toleration.path("effect").asText("");
+        return (key.isEmpty() || key.equals(taint.key()))
+                && (effect.isEmpty() || effect.equals(taint.effect()))
+                && (toleration.path("operator").asText().equals("Exists")
+                        || toleration.path("value").asText("").equals(taint.value()));
     }
 }

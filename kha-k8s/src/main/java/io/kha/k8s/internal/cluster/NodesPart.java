@@ -55,11 +55,7 @@ public final class NodesPart extends ApiPart {
 
     /** The node's internal address. */
     public static String address(Doc node) {
-        return node.at("status", "addresses").items().stream()
-                .filter(address -> address.text("type").equals("InternalIP"))
-                .map(address -> address.text("address"))
-                .findFirst()
-                .orElse("");
+        return NodesAsDefined.addresses(node).stream().findFirst().orElse("");
     }
 
     private static Map<String, Doc> index(List<Doc> nodes, Function<Doc, String> key) {
