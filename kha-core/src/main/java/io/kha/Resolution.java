@@ -2,9 +2,9 @@ package io.kha;
 
 import io.kha.internal.checks.Validation;
 import io.kha.internal.model.Draft;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
-import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,7 +108,7 @@ final class Resolution {
     /** The addresses that the names of a resolved cluster had, in the order of its hosts. */
     static Map<String, String> addresses(Cluster cluster) {
         var addresses = new LinkedHashMap<String, String>();
-        all(cluster).forEach(host -> cluster.dnsName(host).ifPresent(name -> addresses.put(name, host.address())));
+        Where.withLeaving(cluster).forEach(host -> cluster.dnsName(host).ifPresent(name -> addresses.put(name, host.address())));
         return addresses;
     }
 
@@ -143,12 +143,8 @@ final class Resolution {
     }
 
     private static List<Host> named(Cluster cluster) {
-        return all(cluster).stream()
+        return Where.withLeaving(cluster).stream()
                 .filter(host -> Ip.isDnsName(host.address()))
                 .toList();
-    }
-
-    private static List<Host> all(Cluster cluster) {
-        return Lists.concat(cluster.hosts(), cluster.leaving());
     }
 }

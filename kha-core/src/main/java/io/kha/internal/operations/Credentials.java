@@ -22,6 +22,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Placement;
@@ -38,7 +39,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The calls that give out certificates, requests, kubeconfigs and tokens. */
 public record Credentials(Engine engine, Cluster cluster) {
@@ -116,8 +116,7 @@ public record Credentials(Engine engine, Cluster cluster) {
 
     /** Reads the masters, and fails unless they say which cluster is meant. */
     private Fleet masters(List<? extends Read<?>> wanted) throws InterruptedException {
-        var reads = Stream.<Read<?>>concat(Ownership.READS.stream(), wanted.stream())
-                .toList();
+        List<Read<?>> reads = Lists.concat(Ownership.READS, wanted);
         var fleet = engine.read(cluster, cluster.masters(), master -> reads);
         Ownership.requireOneCluster(fleet);
         return fleet;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.util.JsonTrees;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,15 +34,8 @@ public final class DockerSettings {
 
     /** Reads a file's text; empty if Docker would refuse it. */
     public static Optional<DockerSettings> read(String text) {
-        try {
-            return text.isBlank()
-                    ? Optional.of(new DockerSettings(JSON.createObjectNode()))
-                    : JSON.readTree(text) instanceof ObjectNode fields
-                            ? Optional.of(new DockerSettings(fields))
-                            : Optional.empty();
-        } catch (JsonProcessingException e) {
-            return Optional.empty();
-        }
+        var tree = text.isBlank() ? JSON.createObjectNode() : JsonTrees.orMissing(text);
+        return tree instanceof ObjectNode fields ? Optional.of(new DockerSettings(fields)) : Optional.empty();
     }
 
     /** The mirrors of Docker Hub, without slashes at their ends. */
@@ -51,11 +45,7 @@ public final class DockerSettings {
 
     /** Reads a list of mirrors in JSON, as {@code docker info} prints it; empty if there is none. */
     public static List<String> mirrors(String json) {
-        try {
-            return addresses(JSON.readTree(json));
-        } catch (JsonProcessingException e) {
-            return List.of();
-        }
+        return addresses(JsonTrees.orMissing(json));
     }
 
     /** Writes a list of mirrors as {@link #mirrors(String)} reads it. */

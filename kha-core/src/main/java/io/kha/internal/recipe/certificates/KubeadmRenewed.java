@@ -15,6 +15,7 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -49,8 +50,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
             .toList();
 
     /** The reads that a renewal changes. */
-    public static final List<Read<?>> CHANGED = Stream.<Read<?>>concat(CERTIFICATES.stream(), Stream.of(Roles.ADMIN))
-            .toList();
+    public static final List<Read<?>> CHANGED = Lists.with(CERTIFICATES, Roles.ADMIN);
 
     /** kubeadm's certificates live for a year, whatever the definition says of kha's. A new one must not be due again. */
     private static final Duration EARLIEST = Duration.ofDays(180);

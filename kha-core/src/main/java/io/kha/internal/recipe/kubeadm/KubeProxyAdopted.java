@@ -27,7 +27,7 @@ public final class KubeProxyAdopted extends FixedReadsStep implements Maintenanc
     private static final Read.Api DAEMON_SET = FoundChoices.KUBE_PROXY;
 
     public KubeProxyAdopted() {
-        // Also what {@link NodeAdopted} needs, which as a host's step cannot announce reads of the API.
+        // Also reads what NodeAdopted needs, which as a host's step cannot announce reads of the API.
         super(StepId.ADOPT_KUBE_PROXY, "kube-proxy's pods stay as they are", FoundCluster.READS);
     }
 

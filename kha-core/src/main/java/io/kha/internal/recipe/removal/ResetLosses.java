@@ -6,13 +6,13 @@ import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** What is lost on a host's own disk by a reset. */
 public final class ResetLosses {
@@ -26,9 +26,7 @@ public final class ResetLosses {
 
     /** The reads for {@link #wiped}. */
     static List<Read<?>> reads(Cluster cluster) {
-        return Stream.<Read<?>>concat(
-                        MEMBER.stream(), Stream.of(EtcdFolder.read(cluster), SNAPSHOTS, TimerFiles.FOLDERS))
-                .toList();
+        return Lists.with(MEMBER, EtcdFolder.read(cluster), SNAPSHOTS, TimerFiles.FOLDERS);
     }
 
     static List<Loss> wiped(String step, Seen seen, Fleet fleet) {

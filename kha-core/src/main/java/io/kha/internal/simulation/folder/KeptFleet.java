@@ -12,6 +12,7 @@ import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.Vips;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -157,8 +158,7 @@ public final class KeptFleet {
             }
         }
         if (!used.isEmpty()) {
-            var all = Stream.concat(others.stream(), Stream.of(new Stored(used, codec.write(shared()))))
-                    .toList();
+            var all = Lists.with(others, new Stored(used, codec.write(shared())));
             file.write(Json.object().<ObjectNode>set("fleets", codec.write(all)));
         }
     }

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.step.AsksFurther;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -39,9 +40,7 @@ final class LeadersPart extends ApiPart implements AsksFurther {
 
     @Override
     public Collection<Host> hosts(Cluster cluster) {
-        var hosts = new ArrayList<Host>(cluster.masters());
-        hosts.add(Fleet.API);
-        return hosts;
+        return Lists.with(cluster.masters(), Fleet.API);
     }
 
     @Override

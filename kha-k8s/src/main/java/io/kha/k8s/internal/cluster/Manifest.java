@@ -132,7 +132,8 @@ final class Manifest extends ApiStep implements Destructive {
                 .map(given -> (source.isEmpty() ? "the given manifest" : source)
                         + (desired(cluster).stream().anyMatch(Desired::isSecret)
                                 ? ": "
-                                : " (sha256 " + TextDigest.of(given) + "): ")).orElse("");
+                                : " (sha256 " + TextDigest.of(given) + "): "))
+                .orElse("");
     }
 
     private List<Desired> desired(Cluster cluster) {
