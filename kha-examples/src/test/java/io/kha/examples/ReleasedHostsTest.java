@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.operations.ClusterJob;
@@ -67,7 +68,7 @@ class ReleasedHostsTest {
         var api = new KubernetesApi();
         var recipe = Recipe.standard(api);
         try (var engine =
-                new Engine(new Connections(fleet, Runnable::run, 4, "this test"), source(fleet), api, "test")) {
+                new Engine(new Connections(fleet, Runnable::run, 4, "this test", new CallLog(List.of())), source(fleet), api, "test")) {
             var job = ClusterJob.apply(recipe, hosts.inventory(), Set.of());
             var plan = engine.plan(cluster, job);
             assertEquals(List.of(), plan.errors());

@@ -46,10 +46,6 @@ public final class Connections implements AutoCloseable {
 
     private volatile ApiAccess.@Nullable Opened api;
 
-    public Connections(Transport transport, Executor executor, int parallelism, String holder) {
-        this(transport, executor, parallelism, holder, new CallLog(List.of()));
-    }
-
     public Connections(Transport transport, Executor executor, int parallelism, String holder, CallLog log) {
         this.log = log;
         this.transport = transport;

@@ -4,16 +4,11 @@ import io.kha.PlannedOp;
 import io.kha.internal.shell.Words;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import java.util.List;
 import java.util.Map;
 
 /** Converts operations to the form in which plans show them. */
 final class PlannedOps {
     private PlannedOps() {}
-
-    static List<PlannedOp> of(List<Op> ops) {
-        return ops.stream().map(PlannedOps::of).toList();
-    }
 
     static PlannedOp of(Op op) {
         if (op instanceof Op.WriteFile w) {

@@ -109,13 +109,6 @@ public final class Artifacts {
         return all;
     }
 
-    /** All files that a cluster may need for hosts of an architecture. */
-    public static List<ReleaseFile> files(Cluster cluster, Architecture architecture) {
-        return of(cluster).stream()
-                .map(artifact -> ReleaseFile.of(cluster, artifact, architecture))
-                .toList();
-    }
-
     /** The files of a network that is given by name, by the names of their releases; none if the cluster does not download. */
     public static Map<String, ReleaseFile> charts(Cluster cluster) {
         var files = new TreeMap<String, ReleaseFile>();

@@ -31,10 +31,6 @@ final class OpScript {
     private final @Nullable Share share;
     private int index;
 
-    OpScript(Script script, long epoch) {
-        this(script, epoch, null);
-    }
-
     /** @param share null if the controller sends every file */
     OpScript(Script script, long epoch, @Nullable Share share) {
         this.script = script;

@@ -79,7 +79,7 @@ class PlanTest {
         try (var kha = bench.kha(on("m1", file("/opt/a", "a")), on("m1", second))) {
             var plan = kha.plan(bench.cluster);
             assertEquals(
-                    PlannedOps.of(List.of(write("/opt/a", "a"), write("/opt/b", "of a"))),
+                    List.of(PlannedOps.of(write("/opt/a", "a")), PlannedOps.of(write("/opt/b", "of a"))),
                     plan.steps().stream().flatMap(s -> s.ops().stream()).toList());
             kha.apply(plan).orThrow();
             assertTrue(kha.plan(bench.cluster).isEmpty());
@@ -226,7 +226,7 @@ class PlanTest {
             var plan = kha.plan(bench.cluster);
             assertEquals(List.of(), plan.problems());
             assertEquals(
-                    PlannedOps.of(List.of(write("/opt/n", "late"))),
+                    List.of(PlannedOps.of(write("/opt/n", "late"))),
                     plan.steps().get(1).ops());
         }
     }

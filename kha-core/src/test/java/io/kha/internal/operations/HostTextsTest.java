@@ -9,6 +9,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Programs;
 import io.kha.fixtures.Archives;
+import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.SystemSource;
@@ -41,7 +42,7 @@ class HostTextsTest {
         var filter = new SecretFilter(CLUSTER);
         var file = folder.resolve(bytes + ".zip");
         try (var engine = new Engine(
-                        new Connections(fleet, Runnable::run, 4, "test"), new SystemSource(fleet), null, "test");
+                        new Connections(fleet, Runnable::run, 4, "test", new CallLog(List.of())), new SystemSource(fleet), null, "test");
                 var archive = new DiagnosisFile(file, filter, Instant.EPOCH)) {
             var texts = new HostTexts(engine, CLUSTER, filter, missing::add);
             for (var text : texts.read(CLUSTER.hosts(), CLUSTER.masters()::contains, bytes)) {

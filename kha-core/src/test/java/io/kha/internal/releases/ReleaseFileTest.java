@@ -122,7 +122,9 @@ class ReleaseFileTest {
         for (int minor = 24; minor <= Release.NEWEST; minor++) {
             var version = "1." + minor + ".1";
             for (var architecture : List.of(Architecture.AMD64, Architecture.ARM64)) {
-                for (var file : Artifacts.files(PLAIN.with(c -> c.kubernetes(version)), architecture)) {
+                var versioned = PLAIN.with(c -> c.kubernetes(version));
+                for (var artifact : Artifacts.of(versioned)) {
+                    var file = ReleaseFile.of(versioned, artifact, architecture);
                     assertTrue(file.artifact().isKubernetes() || file.digest().isPresent(), file::id);
                 }
             }

@@ -49,7 +49,7 @@ public final class StubbedShell {
      */
     public List<List<String>> done(List<Op> ops) throws Exception {
         var script = new Script("mark", folder.resolve("state").toString()).line("work");
-        new OpScript(script, 1).add(ops);
+        new OpScript(script, 1, null).add(ops);
         var text = new String(script.bytes(), StandardCharsets.UTF_8);
         var main = "main() {\n";
         var path = "PATH=/usr/local/sbin:";
