@@ -3,7 +3,6 @@ package io.kha.internal.document;
 import io.kha.Highlight;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -99,8 +98,6 @@ public final class HighlightsText {
     }
 
     private static List<List<Highlight>> grouped(List<Highlight> all, Function<Highlight, String> key) {
-        return new ArrayList<>(all.stream()
-                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
-                .values());
+        return new ArrayList<>(Lists.grouped(all, key).values());
     }
 }

@@ -64,7 +64,7 @@ public final class HostCheckRun {
 
     public Report run() throws InterruptedException {
         var traffic = NeededTraffic.of(cluster);
-        var outgoing = by(Link::from, Link.among(cluster.hosts(), cluster, traffic));
+        var outgoing = Lists.grouped(Link.among(cluster.hosts(), cluster, traffic), Link::from);
         Function<Host, List<Link>> own = host -> firstOfEachFamily(outgoing.getOrDefault(host, List.of()));
         var folder = DiskTimes.folder(cluster);
         var members = cluster.etcdMembers();
@@ -123,7 +123,7 @@ public final class HostCheckRun {
 
     private void tryLinks(List<Link> all, Fleet fleet) throws InterruptedException {
         var probe = new Probe(engine.source().random().nextInt());
-        var incoming = by(Link::to, all);
+        var incoming = Lists.grouped(all, Link::to);
         var closed = cluster.hosts().stream()
                 .filter(incoming::containsKey)
                 .filter(host -> willOpen(fleet, host, incoming.getOrDefault(host, List.of())))
@@ -142,7 +142,7 @@ public final class HostCheckRun {
             links = all.stream()
                     .filter(link -> !untried.contains(link.from()) && !untried.contains(link.to()))
                     .toList();
-            sent = ask(by(Link::from, links), (host, its) -> probe.send(its, mtus));
+            sent = ask(Lists.grouped(links, Link::from), (host, its) -> probe.send(its, mtus));
             arrived = ask(incoming, (host, its) -> probe.collect());
         } catch (InterruptedException e) {
             ask(incoming, (host, its) -> probe.collect()); // ends the listeners
@@ -247,12 +247,8 @@ public final class HostCheckRun {
     }
 
     private static List<Link> firstOfEachFamily(List<Link> links) {
-        return by(Link::source, links).values().stream()
+        return Lists.grouped(links, Link::source).values().stream()
                 .map(same -> same.get(0))
                 .toList();
-    }
-
-    private static <K> Map<K, List<Link>> by(Function<Link, K> key, List<Link> links) {
-        return links.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
     }
 }

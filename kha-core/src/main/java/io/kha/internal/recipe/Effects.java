@@ -77,9 +77,7 @@ final class Effects {
         var effects = new Effects(plan, hosts);
         var placements = plan.recipe().placements().stream()
                 .collect(Collectors.toMap(placement -> placement.step().id(), placement -> placement));
-        plan.steps().stream()
-                .collect(Collectors.groupingBy(PlannedStep::id, LinkedHashMap::new, Collectors.toList()))
-                .forEach((id, steps) -> effects.add(placements.get(id), steps));
+        Lists.grouped(plan.steps(), PlannedStep::id).forEach((id, steps) -> effects.add(placements.get(id), steps));
         return effects.highlights();
     }
 

@@ -3,7 +3,11 @@ package io.kha.internal.util;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -46,5 +50,10 @@ public final class Lists {
     /** The elements of one type. */
     public static <T> List<T> only(Class<T> type, Collection<?> all) {
         return all.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    /** The elements by their keys, which keep the order of their first appearance. */
+    public static <T, K> Map<K, List<T>> grouped(Collection<T> all, Function<T, K> key) {
+        return all.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
     }
 }

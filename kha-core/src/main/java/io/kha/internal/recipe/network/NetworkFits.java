@@ -21,7 +21,6 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -97,13 +96,10 @@ public final class NetworkFits extends NamedStep implements Reviewer {
 
     /** Only while one of them can be renamed without a reboot. */
     private static List<Problem> hostNames(Fleet fleet, List<Host> bare) {
-        return fleet.answering(fleet.cluster().masters()).stream()
-                .collect(Collectors.groupingBy(
-                        master -> fleet.seen(master).get(HOST_NAME).toLowerCase(Locale.ROOT),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .entrySet()
-                .stream()
+        var byName = Lists.grouped(
+                fleet.answering(fleet.cluster().masters()),
+                master -> fleet.seen(master).get(HOST_NAME).toLowerCase(Locale.ROOT));
+        return byName.entrySet().stream()
                 .filter(named -> named.getValue().size() > 1 && !named.getKey().isEmpty())
                 .filter(named -> named.getValue().stream().anyMatch(bare::contains))
                 .map(named -> Problem.warning(
