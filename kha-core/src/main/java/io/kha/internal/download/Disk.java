@@ -4,7 +4,6 @@ import io.kha.internal.shell.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -26,14 +25,6 @@ public final class Disk {
             in.transferTo(OutputStream.nullOutputStream());
             return HexFormat.of().formatHex(in.getMessageDigest().digest());
         }
-    }
-
-    public static String sha256(String text) {
-        return sha256(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    static String sha256(byte[] bytes) {
-        return HexFormat.of().formatHex(Sha256.start().digest(bytes));
     }
 
     /** Fails before the disk is full, which would harm other programs too. Some file systems tell no size at all. */

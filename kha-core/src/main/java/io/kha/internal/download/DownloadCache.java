@@ -1,6 +1,7 @@
 package io.kha.internal.download;
 
 import io.kha.KhaException;
+import io.kha.internal.util.TextDigest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -218,6 +219,6 @@ public final class DownloadCache {
     }
 
     private Path checksumNote(Wanted wanted) {
-        return store.folder("checksums").resolve(Disk.sha256(wanted.checksums().orElseThrow() + " " + wanted.name()));
+        return store.folder("checksums").resolve(TextDigest.of(wanted.checksums().orElseThrow() + " " + wanted.name()));
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.internal.download;
 
 import io.kha.KhaException;
+import io.kha.internal.util.TextDigest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -215,7 +216,7 @@ public final class ImageCache {
     }
 
     private Pulled pulled(Reference name, String digest, String architecture) {
-        var file = store.folder("images").resolve(Disk.sha256(name + " " + digest + " " + architecture) + ".tar");
+        var file = store.folder("images").resolve(TextDigest.of(name + " " + digest + " " + architecture) + ".tar");
         return new Pulled(file, name.toString(), digest);
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.download;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.internal.util.Shown;
+import io.kha.transport.Digests;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ final class Manifest {
     }
 
     String digest() {
-        return "sha256:" + Disk.sha256(bytes);
+        return "sha256:" + Digests.sha256(bytes);
     }
 
     boolean isIndex() {

@@ -2,6 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.KhaException;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.TextDigest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -55,11 +56,11 @@ final class Store {
                 all.append(Files.size(path) + " " + Files.getLastModifiedTime(path) + "\n");
             }
         }
-        return Disk.sha256(all.toString());
+        return TextDigest.of(all.toString());
     }
 
     private Path stateNote(Path path) {
-        return folder("checked").resolve(Disk.sha256(top.relativize(path).toString()));
+        return folder("checked").resolve(TextDigest.of(top.relativize(path).toString()));
     }
 
     /** The digest in a note; empty if there is none, or if it is damaged. */

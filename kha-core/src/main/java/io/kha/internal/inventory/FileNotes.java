@@ -1,6 +1,6 @@
 package io.kha.internal.inventory;
 
-import io.kha.internal.download.Disk;
+import io.kha.internal.util.TextDigest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ final class FileNotes {
         if (cache == null || file.size() < SMALLEST || file.inode() == null) {
             return compute.get();
         }
-        var note = cache.resolve("digests").resolve(Disk.sha256(kind + " " + file.path()));
+        var note = cache.resolve("digests").resolve(TextDigest.of(kind + " " + file.path()));
         var key = kind + " " + file;
         return read(note, key).orElseGet(() -> {
             var settled = file.time().toInstant().plus(SETTLED).isBefore(clock.instant());
@@ -53,7 +53,7 @@ final class FileNotes {
     }
 
     private static String withDigest(String key, String text) {
-        return Disk.sha256(key + "\n" + text) + "\n" + text;
+        return TextDigest.of(key + "\n" + text) + "\n" + text;
     }
 
     private static Optional<String> read(Path note, String key) {

@@ -3,6 +3,7 @@ package io.kha.internal.download;
 import static io.kha.internal.download.Downloading.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.internal.util.TextDigest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** Checksum files as the projects' release scripts write them. */
 class ChecksumFileTest {
-    private static final String ONE = Disk.sha256("one");
-    private static final String TWO = Disk.sha256("two");
+    private static final String ONE = TextDigest.of("one");
+    private static final String TWO = TextDigest.of("two");
 
     private static String digest(String text, String name) {
         return ChecksumFile.digest(text, name, "SUMS");
@@ -98,7 +99,7 @@ class ChecksumFileTest {
             var listed = names.subList(1, 2 + random.nextInt(names.size() - 1));
             var lines = new ArrayList<String>();
             for (var name : listed) {
-                var digest = Disk.sha256(name + seed);
+                var digest = TextDigest.of(name + seed);
                 lines.add((random.nextBoolean() ? digest : digest.toUpperCase(Locale.ROOT))
                         + List.of("  ", " *", " ", "\t", "  ./", "  /out/").get(random.nextInt(6))
                         + name
@@ -108,7 +109,7 @@ class ChecksumFileTest {
             var text =
                     (random.nextBoolean() ? plain : signed(plain)).replace("\n", random.nextBoolean() ? "\n" : "\r\n");
             for (var name : listed) {
-                assertEquals(Disk.sha256(name + seed), digest(text, name), text);
+                assertEquals(TextDigest.of(name + seed), digest(text, name), text);
             }
             refused(() -> digest(text, names.get(0)), "no checksum for");
         }

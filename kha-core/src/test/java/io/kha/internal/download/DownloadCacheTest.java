@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.*;
 import io.kha.DownloadFailedException;
 import io.kha.KhaException;
 import io.kha.fixtures.Needs;
+import io.kha.transport.Digests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class DownloadCacheTest {
     private static final byte[] FILE = bytes(100_000, 1);
-    private static final String SHA = Disk.sha256(FILE);
+    private static final String SHA = Digests.sha256(FILE);
     private static final String TAG = "\"one\"";
 
     @TempDir
@@ -115,7 +116,7 @@ class DownloadCacheTest {
                 default -> request.send(200, other);
             }
         })) {
-            refused(() -> cache().fetch(pinned(site)), Disk.sha256(other), "the pinned one is " + SHA);
+            refused(() -> cache().fetch(pinned(site)), Digests.sha256(other), "the pinned one is " + SHA);
             var kubelet = site.at("/kubelet");
             refused(() -> cache().fetch(Wanted.listed(kubelet, site.at("/sum"))), "/sum says " + SHA);
             refused(() -> cache().fetch(Wanted.listed(kubelet, site.at("/page"))), "is not a file of SHA-256");
@@ -339,7 +340,7 @@ class DownloadCacheTest {
             }
         }
         try (var site = Site.http(request -> request.send(200, bytes.toByteArray()))) {
-            return cache().fetch(Wanted.pinned(site.at("/etcd.tar.gz"), Disk.sha256(bytes.toByteArray())));
+            return cache().fetch(Wanted.pinned(site.at("/etcd.tar.gz"), Digests.sha256(bytes.toByteArray())));
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.kha.RegistryLogin;
 import io.kha.Secret;
 import io.kha.fixtures.Needs;
+import io.kha.transport.Digests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +104,7 @@ final class Registry implements AutoCloseable {
         var layer = descriptor(
                 docker ? "docker.image.rootfs.diff.tar.gzip" : "oci.image.layer.v1.tar+gzip",
                 blob(repository, "_layers", packed.toByteArray()));
-        var content = "\"sha256:" + Disk.sha256(plain.toByteArray()) + "\"";
+        var content = "\"sha256:" + Digests.sha256(plain.toByteArray()) + "\"";
         var config =
                 "{\"os\":\"linux\",\"architecture\":\"%s\",\"config\":{},\"rootfs\":{\"type\":\"layers\",\"diff_ids\":%s}}"
                         .formatted(architecture, List.of(content, content));
@@ -133,7 +134,7 @@ final class Registry implements AutoCloseable {
     }
 
     private String blob(String repository, String kind, byte[] bytes) throws IOException {
-        var digest = "sha256:" + Disk.sha256(bytes);
+        var digest = "sha256:" + Digests.sha256(bytes);
         Files.createDirectories(data(digest).getParent());
         Files.write(data(digest), bytes);
         link(repository + "/" + kind + "/" + digest.replace(':', '/'), digest);
