@@ -16,14 +16,22 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A check that asks the cluster's API. */
 abstract class ApiCheck implements Check, NeedsControlPlane {
     private final String id;
+    private final Predicate<Cluster> applies;
     private final List<String> paths;
 
     ApiCheck(String id, String... paths) {
+        this(id, cluster -> true, paths);
+    }
+
+    /** @param applies whether a cluster has what the check looks at */
+    ApiCheck(String id, Predicate<Cluster> applies, String... paths) {
         this.id = id;
+        this.applies = applies;
         this.paths = List.of(paths);
     }
 
@@ -40,11 +48,6 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
     /** The findings, called when every answer is an object or its absence. */
     abstract void find(Seen api, Fleet fleet, Findings findings);
 
-    /** Whether a cluster has what the check looks at. */
-    boolean applies(Cluster cluster) {
-        return true;
-    }
-
     /** Reads that are made of every master too. */
     List<Read<?>> ofMasters() {
         return List.of();
@@ -57,7 +60,7 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
 
     @Override
     public final Collection<Host> hosts(Cluster cluster) {
-        if (!applies(cluster)) {
+        if (!applies.test(cluster)) {
             return List.of();
         }
         var hosts = new ArrayList<Host>(List.of(Fleet.API));
@@ -80,7 +83,7 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
 
     @Override
     public final List<Finding> findings(Fleet fleet) {
-        if (!applies(fleet.cluster())) {
+        if (!applies.test(fleet.cluster())) {
             return List.of();
         }
         var findings = new Findings(id());

@@ -1,26 +1,14 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import java.util.List;
 
 /** {@code network/families}: in a dual stack, each node has its second address, and Kubernetes' own pods have an address of each family. */
 final class BothFamilies extends ApiCheck {
 
     BothFamilies() {
-        super("network/families");
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return cluster.dualStack().isPresent();
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return applies(cluster) ? List.of(NodesReady.NODES, Pods.PATH) : List.of();
+        super("network/families", cluster -> cluster.dualStack().isPresent(), NodesReady.NODES, Pods.PATH);
     }
 
     @Override

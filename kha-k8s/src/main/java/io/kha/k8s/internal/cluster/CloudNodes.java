@@ -1,6 +1,5 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
 import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -8,17 +7,12 @@ import io.kha.step.Seen;
 /** {@code cloud/nodes}: the cloud's controller has initialized each node, and each has the provider id of the definition. */
 final class CloudNodes extends ApiCheck {
     CloudNodes() {
-        super("cloud/nodes", NodesReady.NODES);
+        super("cloud/nodes", cluster -> cluster.cloudProvider().isPresent(), NodesReady.NODES);
     }
 
     @Override
     public boolean needsControlPlane() {
         return false;
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return cluster.cloudProvider().isPresent();
     }
 
     @Override

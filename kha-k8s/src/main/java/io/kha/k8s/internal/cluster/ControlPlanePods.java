@@ -1,6 +1,5 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -12,12 +11,7 @@ final class ControlPlanePods extends ApiCheck {
             List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
     ControlPlanePods() {
-        super("control-plane/pods", Pods.PATH, NodesReady.NODES);
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return cluster.binaries().isEmpty();
+        super("control-plane/pods", cluster -> cluster.binaries().isEmpty(), Pods.PATH, NodesReady.NODES);
     }
 
     @Override

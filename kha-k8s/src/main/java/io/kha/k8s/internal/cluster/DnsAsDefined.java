@@ -12,11 +12,10 @@ import java.util.List;
 /** {@code dns/settings}: CoreDNS has its ConfigMap, and the settings of the definition. */
 final class DnsAsDefined extends ApiCheck {
     DnsAsDefined() {
-        super(StepId.DNS_SETTINGS.id());
+        super(StepId.DNS_SETTINGS.id(), DnsAsDefined::wanted);
     }
 
-    @Override
-    boolean applies(Cluster cluster) {
+    private static boolean wanted(Cluster cluster) {
         return !cluster.dns().equals(Dns.defaults())
                 || (Addons.hasDns(cluster) && ApiRelease.of(cluster).hasCoreDns());
     }

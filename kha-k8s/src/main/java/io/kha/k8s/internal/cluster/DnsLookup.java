@@ -38,7 +38,7 @@ final class DnsLookup extends ApiCheck {
     private static final Pattern ANSWER = Pattern.compile("(host|pod)(?: .. .. .. .(.) .. .. .. (..))?");
 
     DnsLookup() {
-        super("dns/lookup", Pods.PATH);
+        super("dns/lookup", Addons::hasDns, Pods.PATH);
     }
 
     /** The first name server that the kubelets give to pods. Other installers have their own, such as a cache on each node. */
@@ -71,11 +71,6 @@ final class DnsLookup extends ApiCheck {
     static Read.Command read(Cluster cluster) {
         return new Read.Command(
                 List.of("bash", "-c", SCRIPT, ASK, server(cluster), question(cluster)), Duration.ofSeconds(25), true);
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return Addons.hasDns(cluster);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
@@ -15,12 +14,7 @@ import io.kha.step.Seen;
 final class DnsPods extends ApiCheck {
 
     DnsPods() {
-        super("dns/pods", Pods.PATH, NodesReady.NODES);
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return Addons.hasDns(cluster);
+        super("dns/pods", Addons::hasDns, Pods.PATH, NodesReady.NODES);
     }
 
     @Override

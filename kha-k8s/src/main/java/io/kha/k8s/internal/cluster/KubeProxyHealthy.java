@@ -1,6 +1,5 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
@@ -12,15 +11,11 @@ final class KubeProxyHealthy extends ApiCheck {
     KubeProxyHealthy() {
         super(
                 "kube-proxy/healthy",
+                cluster -> cluster.binaries().isEmpty(),
                 KubeProxyEndpoint.CONFIG_MAP,
                 KubeProxyEndpoint.DAEMON_SET,
                 Pods.PATH,
                 NodesReady.NODES);
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return cluster.binaries().isEmpty();
     }
 
     @Override

@@ -17,18 +17,13 @@ final class ManifestsServe extends ApiCheck {
     private final AddonObjects.Cache cache;
 
     ManifestsServe(AddonObjects.Cache cache) {
-        super("addons/manifests");
+        super("addons/manifests", cluster -> !AllAddons.manifests(cluster).isEmpty());
         this.cache = cache;
     }
 
     @Override
     public boolean needsControlPlane() {
         return false;
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return !AllAddons.manifests(cluster).isEmpty();
     }
 
     @Override
