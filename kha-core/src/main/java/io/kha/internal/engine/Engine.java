@@ -172,8 +172,7 @@ public final class Engine implements AutoCloseable {
     /** The same, for questions whose commands depend on the programs that kha has sent. */
     public Fleet read(Cluster cluster, Inventory inventory, List<Host> hosts, Function<Host, List<Read<?>>> reads)
             throws InterruptedException {
-        connections.tasks().begin();
-        var facts = facts(cluster);
+        var facts = begin(cluster);
         survey(cluster, facts, Inventory.EMPTY).read(wanted(hosts, reads));
         return view(cluster, facts, inventory);
     }
@@ -185,8 +184,7 @@ public final class Engine implements AutoCloseable {
             Function<Host, List<Read<?>>> reads,
             Function<Seen, List<Read<?>>> further)
             throws InterruptedException {
-        connections.tasks().begin();
-        var facts = facts(cluster);
+        var facts = begin(cluster);
         var survey = survey(cluster, facts, Inventory.EMPTY);
         var fleet = view(cluster, facts, Inventory.EMPTY);
         survey.read(wanted(hosts, reads));
@@ -210,8 +208,7 @@ public final class Engine implements AutoCloseable {
             List<StatusPart> parts,
             UnaryOperator<List<Symptom>> explain)
             throws InterruptedException {
-        connections.tasks().begin();
-        var facts = facts(cluster);
+        var facts = begin(cluster);
         return new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
                 .verify(checks, parts.stream().filter(StatusPart::findsLeaders).toList(), explain);
     }
@@ -227,8 +224,7 @@ public final class Engine implements AutoCloseable {
             List<StatusPart> parts,
             UnaryOperator<List<Symptom>> explain)
             throws InterruptedException {
-        connections.tasks().begin();
-        var facts = facts(cluster);
+        var facts = begin(cluster);
         var report = new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
                 .verify(checks, parts, explain);
         var reader = new StatusReader(cluster, inventory, parts);
@@ -239,13 +235,13 @@ public final class Engine implements AutoCloseable {
     /** Reads the status of a cluster without asking hosts that are known to be off. */
     public ClusterStatus status(Cluster cluster, Inventory inventory, List<StatusPart> parts, Set<Host> off)
             throws InterruptedException {
-        connections.tasks().begin();
-        var facts = facts(cluster);
+        var facts = begin(cluster);
         return new StatusReader(cluster, inventory, parts).read(survey(cluster, facts, inventory), facts, off);
     }
 
     /** Begins the work on a cluster, of which nothing is known yet. */
-    private Facts facts(Cluster cluster) {
+    private Facts begin(Cluster cluster) {
+        connections.tasks().begin();
         return facts(cluster, cluster.outForRepair());
     }
 
