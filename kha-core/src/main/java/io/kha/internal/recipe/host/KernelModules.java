@@ -7,12 +7,11 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -25,7 +24,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Loads the kernel modules for container networks and file systems, now and at each boot. */
-public final class KernelModules extends NamedStep {
+public final class KernelModules extends FixedReadsStep {
     /** Has br_netfilter in the RHEL family, where the kernel's own package does not. */
     public static final String PACKAGE = "kernel-modules-extra";
 
@@ -39,22 +38,18 @@ public final class KernelModules extends NamedStep {
 
     private static final Pattern BLOCKED = Pattern.compile(
             "(?m)^[ \\t]*(?:blacklist[ \\t]+([\\w-]+)|install[ \\t]+([\\w-]+)[ \\t]+\\S*(?:true|false)\\b).*$");
+    private static final List<Read<?>> READS = Lists.with(
+            OsRelease.READS,
+            Read.text(Names.MODULES),
+            FILE_SYSTEMS,
+            BRIDGE,
+            FOUND,
+            RELEASE,
+            HostFiles.READ,
+            Roles.KUBELET);
 
     public KernelModules() {
-        super(StepId.HOST_MODULES, "kernel modules are loaded");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(
-                OsRelease.READS,
-                Read.text(Names.MODULES),
-                FILE_SYSTEMS,
-                BRIDGE,
-                FOUND,
-                RELEASE,
-                HostFiles.READ,
-                Roles.KUBELET);
+        super(StepId.HOST_MODULES, "kernel modules are loaded", READS);
     }
 
     /** Refuses a host whose configuration blocks a module, as hardened hosts do. */

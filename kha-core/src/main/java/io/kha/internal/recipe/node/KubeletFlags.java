@@ -9,12 +9,11 @@ import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeletUnit;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -25,24 +24,21 @@ import java.util.List;
 import java.util.Locale;
 
 /** Configures the kubelets of releases that have no configuration file for them, and restarts a node's kubelet that has other flags. */
-public final class KubeletFlags extends NamedStep {
+public final class KubeletFlags extends FixedReadsStep {
+    private static final List<Read<?>> READS = Lists.with(
+            Roles.reads(),
+            Read.text(KubeletUnit.FLAGS),
+            new Read.Unit(Names.KUBELET),
+            RuntimeReady.DOCKER_DRIVER,
+            VersionSkew.HOST_NAME);
+
     /** The hosts of a cluster whose kubelets are configured by flags. */
     public static List<Host> nodes(Cluster cluster) {
         return Release.of(cluster).joins() ? List.of() : Where.nodes(cluster);
     }
 
     public KubeletFlags() {
-        super(StepId.KUBELET_FLAGS, "the kubelet has its flags");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(
-                Roles.reads(),
-                Read.text(KubeletUnit.FLAGS),
-                new Read.Unit(Names.KUBELET),
-                RuntimeReady.DOCKER_DRIVER,
-                VersionSkew.HOST_NAME);
+        super(StepId.KUBELET_FLAGS, "the kubelet has its flags", READS);
     }
 
     @Override

@@ -12,13 +12,12 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.releases.AcceptedSettings;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -35,18 +34,15 @@ import java.util.TreeSet;
  * Asks the new kubelet on each node whether it has the flags that the user gave that node, before anything is upgraded or drained. The plan
  * refuses what is known without asking. A node without such flags is not asked.
  */
-public final class KubeletAsked extends NamedStep implements MaintenanceStep {
-    public KubeletAsked() {
-        super(StepId.UPGRADE_KUBELET_FLAGS, "the new kubelet has the node's flags");
-    }
+public final class KubeletAsked extends FixedReadsStep implements MaintenanceStep {
+    private static final List<Read<?>> READS = Lists.with(
+            NodeFiles.KUBELET_FLAGS,
+            Read.text(Notes.KUBELET_ASKED),
+            Read.file(Names.NEXT_KUBELET),
+            VersionSkew.HOST_NAME);
 
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.with(
-                NodeFiles.KUBELET_FLAGS,
-                Read.text(Notes.KUBELET_ASKED),
-                Read.file(Names.NEXT_KUBELET),
-                VersionSkew.HOST_NAME);
+    public KubeletAsked() {
+        super(StepId.UPGRADE_KUBELET_FLAGS, "the new kubelet has the node's flags", READS);
     }
 
     @Override
