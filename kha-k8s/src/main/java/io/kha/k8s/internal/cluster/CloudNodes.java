@@ -1,31 +1,18 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
 import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import java.util.List;
 
 /** {@code cloud/nodes}: the cloud's controller has initialized each node, and each has the provider id of the definition. */
 final class CloudNodes extends ApiCheck {
-    @Override
-    public String id() {
-        return "cloud/nodes";
+    CloudNodes() {
+        super("cloud/nodes", cluster -> cluster.cloudProvider().isPresent(), NodesReady.NODES);
     }
 
     @Override
     public boolean needsControlPlane() {
         return false;
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return cluster.cloudProvider().isPresent();
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(NodesReady.NODES);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.Cluster;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -11,19 +10,8 @@ final class ControlPlanePods extends ApiCheck {
     private static final List<String> COMPONENTS =
             List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
-    @Override
-    public String id() {
-        return "control-plane/pods";
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return cluster.binaries().isEmpty();
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(Pods.PATH, NodesReady.NODES);
+    ControlPlanePods() {
+        super("control-plane/pods", cluster -> cluster.binaries().isEmpty(), Pods.PATH, NodesReady.NODES);
     }
 
     @Override

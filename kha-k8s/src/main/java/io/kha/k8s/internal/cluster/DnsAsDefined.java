@@ -11,13 +11,11 @@ import java.util.List;
 
 /** {@code dns/settings}: CoreDNS has its ConfigMap, and the settings of the definition. */
 final class DnsAsDefined extends ApiCheck {
-    @Override
-    public String id() {
-        return StepId.DNS_SETTINGS.id();
+    DnsAsDefined() {
+        super(StepId.DNS_SETTINGS.id(), DnsAsDefined::wanted);
     }
 
-    @Override
-    boolean applies(Cluster cluster) {
+    private static boolean wanted(Cluster cluster) {
         return !cluster.dns().equals(Dns.defaults())
                 || (Addons.hasDns(cluster) && ApiRelease.of(cluster).hasCoreDns());
     }

@@ -37,9 +37,8 @@ final class DnsLookup extends ApiCheck {
     /** Who asked, the answer's code and how many addresses it has; nothing after the first if there was no answer. */
     private static final Pattern ANSWER = Pattern.compile("(host|pod)(?: .. .. .. .(.) .. .. .. (..))?");
 
-    @Override
-    public String id() {
-        return "dns/lookup";
+    DnsLookup() {
+        super("dns/lookup", Addons::hasDns, Pods.PATH);
     }
 
     /** The first name server that the kubelets give to pods. Other installers have their own, such as a cache on each node. */
@@ -72,16 +71,6 @@ final class DnsLookup extends ApiCheck {
     static Read.Command read(Cluster cluster) {
         return new Read.Command(
                 List.of("bash", "-c", SCRIPT, ASK, server(cluster), question(cluster)), Duration.ofSeconds(25), true);
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return Addons.hasDns(cluster);
-    }
-
-    @Override
-    List<String> paths(Cluster cluster) {
-        return List.of(Pods.PATH);
     }
 
     @Override

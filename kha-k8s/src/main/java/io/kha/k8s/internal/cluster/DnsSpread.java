@@ -2,20 +2,18 @@ package io.kha.k8s.internal.cluster;
 
 import com.google.gson.Gson;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
-import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -45,12 +43,12 @@ final class DnsSpread extends ApiStep {
     private static final Duration ROLLOUT = Duration.ofMinutes(1); // one makes its first two pods at the same moment
 
     DnsSpread() {
-        super(StepId.DNS_SPREAD, "DNS pods on more than one node");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(new Read.Api(DEPLOYMENT), new Read.Api(PODS), new Read.Api(NodesReady.NODES));
+        super(
+                StepId.DNS_SPREAD,
+                "DNS pods on more than one node",
+                new Read.Api(DEPLOYMENT),
+                new Read.Api(PODS),
+                new Read.Api(NodesReady.NODES));
     }
 
     @Override
@@ -118,8 +116,7 @@ final class DnsSpread extends ApiStep {
     }
 
     private static String digest(List<String> names) {
-        return Digests.sha256(String.join(",", names).getBytes(StandardCharsets.UTF_8))
-                .substring(0, 8);
+        return TextDigest.of(String.join(",", names)).substring(0, 8);
     }
 
     /** After a restore such pods look Ready. Kubernetes replaces them a minute later, wherever it likes. */

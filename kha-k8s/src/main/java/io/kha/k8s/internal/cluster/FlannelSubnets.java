@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.util.Matches;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -17,9 +18,8 @@ final class FlannelSubnets extends ApiCheck {
     static final Read.File SUBNETS = Read.text("/run/flannel/subnet.env");
     private static final Pattern SUBNET = Pattern.compile("(?m)^FLANNEL_(?:IPV6_)?SUBNET=(\\S+)$");
 
-    @Override
-    public String id() {
-        return "flannel/subnets";
+    FlannelSubnets() {
+        super("flannel/subnets");
     }
 
     @Override
@@ -39,9 +39,7 @@ final class FlannelSubnets extends ApiCheck {
         }
         var nodes = NodesAsDefined.nodes(api, fleet.cluster());
         for (var host : fleet.answering(NodesReady.nodes(fleet.cluster()))) {
-            var subnets = SUBNET.matcher(fleet.seen(host).text(SUBNETS.path()))
-                    .results()
-                    .map(found -> found.group(1))
+            var subnets = Matches.of(SUBNET, fleet.seen(host).text(SUBNETS.path()))
                     .toList();
             Stream.ofNullable(nodes.get(host))
                     .filter(node -> !subnets.isEmpty())

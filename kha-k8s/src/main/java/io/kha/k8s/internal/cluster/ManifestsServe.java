@@ -17,22 +17,13 @@ final class ManifestsServe extends ApiCheck {
     private final AddonObjects.Cache cache;
 
     ManifestsServe(AddonObjects.Cache cache) {
+        super("addons/manifests", cluster -> !AllAddons.manifests(cluster).isEmpty());
         this.cache = cache;
-    }
-
-    @Override
-    public String id() {
-        return "addons/manifests";
     }
 
     @Override
     public boolean needsControlPlane() {
         return false;
-    }
-
-    @Override
-    boolean applies(Cluster cluster) {
-        return !AllAddons.manifests(cluster).isEmpty();
     }
 
     @Override
