@@ -49,7 +49,8 @@
     <!-- Whether test classes run side by side in one JVM. A class that looks at the whole JVM is then marked @Isolated. -->
     <test.parallel>true</test.parallel>
     <!-- The tests' JVM. This collector needs the least processor time; MarkSweepDeadRatio keeps dead bytes out of dumps of the heap. -->
-    <argLine>-XX:+UseSerialGC -Xmn400m -XX:MarkSweepDeadRatio=0</argLine>
+    <argLine>-XX:+UseSerialGC -Xmn400m -XX:MarkSweepDeadRatio=0 ${test.jit}</argLine>
+    <test.jit/> <!-- bin/test sets it for the quick tests -->
   </properties>
 
   <dependencyManagement>

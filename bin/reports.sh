@@ -36,28 +36,13 @@ has_run() { # CLASS[#METHOD]
 # The tests that could not run on this machine, as "TEST: WHY".
 skipped() { results | awk -F'\t' '$1 == "skipped" && $3 != "slow" { print $2 ": " $3 }' | sort -u; }
 
-# Makes of such lines one for each reason. A class stands for its tests if more than two of them have that reason.
-by_reason() {
-  awk '
-    { at = index($0, ": "); test = substr($0, 1, at - 1); why = substr($0, at + 2); class = test; sub(/#.*/, "", class) }
-    !count[why, class]++ { order[++n] = why SUBSEP class }
-    { names[why, class] = names[why, class] ", " test }
-    END {
-      for (i = 1; i <= n; i++) {
-        split(order[i], key, SUBSEP)
-        line[key[1]] = line[key[1]] (count[order[i]] > 2 ? ", " key[2] " (" count[order[i]] " tests)" : names[order[i]])
-      }
-      for (why in line) print why ": " substr(line[why], 3)
-    }' | sort
-}
+# Counts such lines for each reason, the most frequent first.
+by_reason() { sed 's/^[^:]*: //' | sort | uniq -c | sort -srn | cut -c3-120; }
 
-slow_tests() {
-  classes_with() { grep -rlE --include='*Test.java' "$1" "$root"/kha-*/src/test/java | sed 's|.*/||; s|\.java$||' | sort -u | paste -sd' '; }
-  echo "Slow classes: $(classes_with '^@Tag\("slow"\)')"
-  echo "The slow tests and further layouts of: $(classes_with '^ +@(Tag\("slow"\)|SlowAfterFirstCase)')"
-}
+at_most() { awk -v most="$1" 'NR <= most; END { if (NR > most) print "  and " NR - most " more" }'; } # LINES
 
-slowest_classes() {
+# The slowest first. Several classes run at a time, so the sum exceeds the run's time.
+class_times() {
   find "$root"/kha-*/ -path '*/target/surefire-reports/TEST-*.xml' -exec sed -n 's/^<testsuite .* name="\([^"]*\)" time="\([0-9]*\).*/\2 \1/p' {} + |
-    sort -rn | awk 'NR <= 10 { printf "%5d s  %s\n", $1, $2 }'
+    sort -rn | awk '{ printf "%5d s  %s\n", $1, $2 }'
 }

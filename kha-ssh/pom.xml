@@ -15,7 +15,7 @@
     <!-- The tests count the threads of their JVM, so each class that runs has a JVM to itself. -->
     <test.parallel>false</test.parallel>
     <forkCount>2</forkCount>
-    <argLine>-XX:+UseG1GC</argLine><!-- FloodTest measures the heap, which this collector hands out in small pieces -->
+    <argLine>-XX:+UseG1GC ${test.jit}</argLine><!-- FloodTest measures the heap, which this collector hands out in small pieces -->
   </properties>
 
   <dependencies>

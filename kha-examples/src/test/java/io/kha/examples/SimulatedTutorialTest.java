@@ -27,7 +27,7 @@ class SimulatedTutorialTest {
 
     @Test
     void runsAsItIsWritten() throws IOException, InterruptedException {
-        assumeTrue(LAUNCHER != null || Files.exists(JAR), "needs kha.jar, which bin/test builds");
+        assumeTrue(LAUNCHER != null || Files.exists(JAR), "needs kha.jar, which bin/test --all builds");
         // A jar from before KHA_SIMULATED would connect to the page's addresses.
         assertTrue(
                 new String(start("kha apply --help").getInputStream().readAllBytes(), UTF_8).contains("KHA_SIMULATED"));
