@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +168,7 @@ class DefinitionTest {
         assertTrue(problems(" ".repeat(9 << 20)).contains("at most"));
     }
 
+    @Tag("slow")
     @Test
     void fiveThousandHosts_areRead() {
         var hosts = IntStream.range(0, 5000)

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,6 +192,7 @@ class GivenFilesTest {
                 text, read(MANIFEST, text.getBytes(UTF_16)).network().manifest().orElseThrow());
     }
 
+    @Tag("slow")
     @Test
     void whatWouldFillTheMemoryIsRefused() throws IOException {
         var bomb = new StringBuilder("a0: &a0 [x, x]\n");

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -101,6 +102,7 @@ class MemoryTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void noKeyThatWasShownToAServer() throws Exception {
         var forms = talk().stream().map(f -> f.replaceAll(" of key 1", "")).collect(Collectors.toSet());

@@ -92,6 +92,7 @@ class AgentTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
     void a_certificate_logs_in() throws Exception {
         Path ca = Sshd.key(folder, "ca", "ed25519", "");
@@ -173,6 +174,7 @@ class AgentTest extends WithSshd {
         client.write(ByteBuffer.wrap(bytes));
     }
 
+    @Tag("slow")
     @Test
     void an_agent_that_does_not_answer_is_given_up() throws Exception {
         Path socket = folder.resolve("agent");

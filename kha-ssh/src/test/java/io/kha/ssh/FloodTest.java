@@ -30,6 +30,7 @@ class FloodTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
     void a_gibibyte_of_answer_is_not_kept() throws Exception {
         try (var sshd = Sshd.start(folder);

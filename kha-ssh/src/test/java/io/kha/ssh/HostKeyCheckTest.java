@@ -81,6 +81,7 @@ class HostKeyCheckTest {
         assertEquals(verdict, kha(sshd, known), () -> "kha with " + List.of(lines));
     }
 
+    @Tag("slow")
     @Test
     void plain_keys_are_judged_as_openssh_does() throws Exception {
         same(true, plain, "[127.0.0.1]:PORT {host_ed25519}");

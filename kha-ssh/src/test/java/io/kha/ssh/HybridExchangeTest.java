@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(240)
 class HybridExchangeTest extends WithSshd {
 
+    @Tag("slow")
     @Test
     void hosts_are_reached_that_offer_nothing_else() throws Exception {
         List<String> known = Sshd.run(0, "ssh", "-Q", "kex").lines().toList();

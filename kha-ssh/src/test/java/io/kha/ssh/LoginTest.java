@@ -187,6 +187,7 @@ class LoginTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
     void a_host_that_goes_silent_during_login_is_out_of_reach() throws Exception {
         Path program = Files.writeString(folder.resolve("keys"), "kill -STOP $PPID\n");
@@ -218,6 +219,7 @@ class LoginTest extends WithSshd {
         return "AuthorizedKeysCommand /bin/sh " + script + "\nAuthorizedKeysCommandUser " + Sshd.ME;
     }
 
+    @Tag("slow")
     @Test
     void a_host_that_says_nothing_is_given_up() throws Exception {
         try (var server = new ServerSocket(0, 10, InetAddress.getByName(Sshd.ADDRESS))) {

@@ -9,6 +9,7 @@ import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -81,6 +82,7 @@ class SpareChannelTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
     void a_timeout_for_sessions_does_not_concern_it() throws Exception {
         try (var sshd = Sshd.start(folder, "ChannelTimeout session=1");

@@ -18,6 +18,7 @@ import io.kha.step.Recipe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -139,6 +140,7 @@ class DeadlockTest {
     }
 
     /** Of recipes made by chance those are refused that no run gets through, and no others. */
+    @Tag("slow")
     @Test
     void whatIsRefusedIsWhatCannotEnd() {
         int refused = 0;

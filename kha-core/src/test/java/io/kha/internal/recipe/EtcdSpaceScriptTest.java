@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +111,7 @@ class EtcdSpaceScriptTest {
         return script("defragment", folder.toString(), String.valueOf(QUOTA), String.valueOf(most), "quota(BYTES)");
     }
 
+    @Tag("slow")
     @Test
     void historyIsDropped_alsoByARunThatIsRepeated() throws Exception {
         fill(i -> "the same");
@@ -120,6 +122,7 @@ class EtcdSpaceScriptTest {
         assertEquals(new Ran(0, ""), defragment(0), "without the alarm it does nothing");
     }
 
+    @Tag("slow")
     @Test
     void dataThatDoesNotFitNamesAQuota_andDeletingHelpsToo() throws Exception {
         fill(i -> "key-" + i);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class RestoreScriptsTest {
         return new Namespace().run(folder, "cd " + folder + "\n" + HELPERS + script);
     }
 
+    @Tag("slow")
     @Test
     void theAlarmOfASnapshotDoesNotComeBack() throws IOException {
         assertEquals("1\n0\nOK\nbackup\n", run("""
@@ -53,6 +55,7 @@ class RestoreScriptsTest {
                 """));
     }
 
+    @Tag("slow")
     @Test
     void theFormerDataOutlastsTwoSwapsAndComesBackOnce() throws IOException {
         assertEquals("later\nbackup\nrefused\nlater\nmember\nrestored\nundone-restore\nrefused\n", run("""

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,7 +234,7 @@ class ShellConnectionTest {
         }
     }
 
-    @SlowAfterFirstCase
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("shells")
     void time_and_output_are_bounded(List<String> shell) throws Exception {

@@ -63,6 +63,7 @@ class SilentShellTest {
                 .count();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {TAKES_ALL, TAKES_NOTHING})
     void a_read_ends_by_its_deadline(String silent) throws Exception {
@@ -87,6 +88,7 @@ class SilentShellTest {
                 () -> c.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {TAKES_ALL, TAKES_NOTHING})
     void a_lease_ends_by_its_deadline(String silent) throws Exception {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Hostile;
 import io.kha.fixtures.Needs;
-import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.transport.Batch;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +60,7 @@ class SmallFilesTest {
         return new ShellConnection(Shells.host(shell), Elevation.NONE, folder + "/state");
     }
 
-    @SlowAfterFirstCase
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("shells")
     void everyText_isInPlaceByteForByte(List<String> shell) throws Exception {
@@ -359,6 +359,7 @@ class SmallFilesTest {
     }
 
     /** Each of two moments: before the first has its name, and between two names. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"fsync,0", "renameat2,1"})
     void aWriterThatIsPutOutMeanwhile_namesNoMore(String call, int named) throws Exception {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ class YamlDocumentsTest {
         assertEquals(List.of(Map.of("v", 1)), YamlDocuments.read("# a\n%YAML 1.1\n---\nv: 1"));
     }
 
+    @Tag("slow")
     @Test
     @Timeout(30)
     void whatWouldFillTheMemoryOrTheStackIsRefusedAtOnce() {

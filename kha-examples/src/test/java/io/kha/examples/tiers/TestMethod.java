@@ -55,7 +55,9 @@ record TestMethod(String owner, String method, List<String> tags, boolean scenar
     private static boolean runsKha(Reach reach) {
         return reach.strings().stream().anyMatch(it -> it.contains("--simulated") || it.contains("KHA_SIMULATED"))
                 || (calls(reach, "io/kha/testing/SimulatedFleet", "of|keptIn")
-                        && (calls(reach, "io/kha/Kha", "over") || calls(reach, "io/kha/cli/Main", "run|main"))
+                        && (calls(reach, "io/kha/Kha", "over")
+                                || calls(reach, "io/kha/internal/engine/Engine", "<init>")
+                                || calls(reach, "io/kha/cli/Main", "run|main"))
                         && !reach.calls().contains(ARTIFICIAL_RECIPE));
     }
 

@@ -16,12 +16,14 @@ import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PrivateKeysTest {
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"RSA 2048", "RSA 4096", "EC secp256r1", "EC secp384r1", "EC secp521r1", "Ed25519"})
     void everyKindIsReadInEveryForm(String kind) throws Exception {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,6 +138,7 @@ class YamlsTest {
     }
 
     /** This took minutes while the time grew with the square of a word's length. */
+    @Tag("slow")
     @Test
     @Timeout(60)
     void aValueOfMegabytesIsReadAtOnce() {
