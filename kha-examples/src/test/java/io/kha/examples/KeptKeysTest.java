@@ -15,12 +15,14 @@ import java.time.Clock;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A key that was made can be looked for in the form in which kha writes it, and nobody else can read what is kept. */
 class KeptKeysTest {
     @Test
+    @Tag("slow")
     void everyKeyIsKept(@TempDir Path folder) throws IOException {
         var file = folder.resolve("keys");
         var keys = KeptKeys.in(file, Clock.systemUTC());

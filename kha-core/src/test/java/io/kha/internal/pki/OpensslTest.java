@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is made here is read by openssl and by Java, and the other way round. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS) // keys take time
+@Tag("slow")
 class OpensslTest {
     private final Instant now = Instant.now();
     private final SecureRandom random = new SecureRandom();

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +180,7 @@ class KubeadmDocumentsTest {
     }
 
     @Test
+    @Tag("slow")
     void theNewestKubeadmValidatesThem() throws IOException {
         var version =
                 Tool.releases().stream().filter(each -> each.atLeast(1, 31)).max(Comparator.naturalOrder());
@@ -215,6 +217,7 @@ class KubeadmDocumentsTest {
     }
 
     @Test
+    @Tag("slow")
     void everyKubeadmOfTheCacheTakesThem() throws IOException {
         var versions =
                 Tool.releases().stream().filter(each -> each.atLeast(1, 15)).toList();
