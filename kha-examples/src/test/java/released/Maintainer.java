@@ -48,7 +48,9 @@ final class Maintainer {
                     .hosts("10.0.0.21")
                     .holdVersion(true)
                     .ssh(login -> login.jump("ops@bastion.example.org"))
-                    .system(s -> s.debianPackages("open-iscsi").services("iscsid").containerd(d -> d.root("/data/containerd"))))
+                    .system(s -> s.debianPackages("open-iscsi")
+                            .services("iscsid")
+                            .containerd(d -> d.root("/data/containerd"))))
             .maintenance(m -> m.beforeDrain(Gate.command("true"))));
 
     private Maintainer() {}
@@ -71,11 +73,17 @@ final class Maintainer {
             fleet.advance(Duration.ofHours(1));
 
             Files.writeString(folder.resolve("upgrade.json"), kha.plan(UPGRADED).toJson());
-            Files.writeString(folder.resolve("restore.json"), kha.restore(PROD, backup).toJson());
-            Files.writeString(folder.resolve("reset.json"), kha.resetHosts(PROD, "w1").toJson());
-            Files.writeString(folder.resolve("rotate.json"), kha.rotate(PROD, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA).toJson());
+            Files.writeString(
+                    folder.resolve("restore.json"), kha.restore(PROD, backup).toJson());
+            Files.writeString(
+                    folder.resolve("reset.json"), kha.resetHosts(PROD, "w1").toJson());
+            Files.writeString(
+                    folder.resolve("rotate.json"),
+                    kha.rotate(PROD, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)
+                            .toJson());
             fleet.host("m1").delete("/etc/sysctl.d/90-kha.conf");
-            var repair = Files.writeString(folder.resolve("repair.json"), kha.plan(PROD).toJson());
+            var repair = Files.writeString(
+                    folder.resolve("repair.json"), kha.plan(PROD).toJson());
             kha.apply(Plan.read(PROD, repair)).orThrow();
             Metrics.of(kha.status(PROD)).with(kha.verify(PROD).orThrow()).write(folder.resolve("kha.prom"));
         }

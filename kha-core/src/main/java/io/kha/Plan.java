@@ -117,8 +117,8 @@ public final class Plan {
                 document.absent(),
                 true,
                 new Basis(document.format(), document.identity(), document.revision(), document.updatesHistory()),
-document.origin(),
-document.highlights().stream().map(PlanDocument.Said::read).toList());
+                document.origin(),
+                document.highlights().stream().map(PlanDocument.Said::read).toList());
     }
 
     /**
@@ -138,8 +138,13 @@ document.highlights().stream().map(PlanDocument.Said::read).toList());
      */
     public String toJson() {
         return new PlanDocument(
-format(), cluster.name(), origin.saved(cluster), basis.identity, revision(), updatesHistory(),
-highlights.stream().map(PlanDocument.Said::of).toList(),
+                        format(),
+                        cluster.name(),
+                        origin.saved(cluster),
+                        basis.identity,
+                        revision(),
+                        updatesHistory(),
+                        highlights.stream().map(PlanDocument.Said::of).toList(),
                         Resolution.addresses(cluster),
                         PlanDocument.destroys(steps),
                         executions,
@@ -154,8 +159,7 @@ highlights.stream().map(PlanDocument.Said::of).toList(),
         var kept = highlights.stream()
                 .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
                 .toList();
-        return new Plan(
-                cluster, steps, problems, executions, absent, false, basis, origin, kept);
+        return new Plan(cluster, steps, problems, executions, absent, false, basis, origin, kept);
     }
 
     /**

@@ -108,7 +108,8 @@ final class Resolution {
     /** The addresses that the names of a resolved cluster had, in the order of its hosts. */
     static Map<String, String> addresses(Cluster cluster) {
         var addresses = new LinkedHashMap<String, String>();
-        Where.withLeaving(cluster).forEach(host -> cluster.dnsName(host).ifPresent(name -> addresses.put(name, host.address())));
+        Where.withLeaving(cluster)
+                .forEach(host -> cluster.dnsName(host).ifPresent(name -> addresses.put(name, host.address())));
         return addresses;
     }
 

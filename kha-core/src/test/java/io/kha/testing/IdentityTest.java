@@ -305,7 +305,8 @@ class IdentityTest {
                         List.of(),
                         1)
                 .toJson());
-        old.put("format", 1).remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights", "origin"));
+        old.put("format", 1)
+                .remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights", "origin"));
         site.fleet.forget();
         var outcome = site.with(kha -> kha.apply(Plan.read(first, old.toString())));
         assertTrue(outcome.toString().contains("does not show this step"), outcome::toString);

@@ -25,11 +25,13 @@ class HalfDoneByReleaseTest extends OnTheLab {
     private static final String CA = "cat /etc/kubernetes/pki/ca.crt";
 
     private String written(Cluster defined) throws Exception {
-        return Files.writeString(file("cluster.yaml"), Definition.toYaml(defined)).toString();
+        return Files.writeString(file("cluster.yaml"), Definition.toYaml(defined))
+                .toString();
     }
 
     private void leftHalfDone(String job, Cluster defined) throws Exception {
-        ReleasedClusterTest.released("Interrupted", written(defined), job, file("backup").toString());
+        ReleasedClusterTest.released(
+                "Interrupted", written(defined), job, file("backup").toString());
     }
 
     /** Kills a script as soon as kubeadm has changed a file of which the script has a copy. */
@@ -68,7 +70,10 @@ class HalfDoneByReleaseTest extends OnTheLab {
         script.ssh(MASTER, KUBECTL + "create configmap after");
         leftHalfDone("restore", upgraded);
         ends(kha.restore(upgraded, backup));
-        assertEquals("configmap/before", script.ssh(MASTER, KUBECTL + "get configmap before after --ignore-not-found -o name").strip());
+        assertEquals(
+                "configmap/before",
+                script.ssh(MASTER, KUBECTL + "get configmap before after --ignore-not-found -o name")
+                        .strip());
 
         var formerCa = script.ssh(MASTER, CA);
         kill("rotate-control-plane", "/etc/kubernetes/pki/apiserver.crt");

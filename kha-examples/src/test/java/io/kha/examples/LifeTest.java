@@ -27,7 +27,6 @@ class LifeTest extends OnTheLab {
         var next = first.with(c -> c.kubernetes(lab.get("KHA_LAB_UPGRADES")));
         var simulated = SimulatedLab.life(first, next, folder);
         var real = ClusterLife.live(new RealHosts(this), first, next, file("backup"));
-        assertAll(
-                () -> ComparedLives.assertSameSteps(simulated, real), site::hostsHaveItsRuntime, site::usedRegistry);
+        assertAll(() -> ComparedLives.assertSameSteps(simulated, real), site::hostsHaveItsRuntime, site::usedRegistry);
     }
 }

@@ -67,8 +67,11 @@ class ReleasedHostsTest {
         var fleet = hosts.fleet();
         var api = new KubernetesApi();
         var recipe = Recipe.standard(api);
-        try (var engine =
-                new Engine(new Connections(fleet, Runnable::run, 4, "this test", new CallLog(List.of())), source(fleet), api, "test")) {
+        try (var engine = new Engine(
+                new Connections(fleet, Runnable::run, 4, "this test", new CallLog(List.of())),
+                source(fleet),
+                api,
+                "test")) {
             var job = ClusterJob.apply(recipe, hosts.inventory(), Set.of());
             var plan = engine.plan(cluster, job);
             assertEquals(List.of(), plan.errors());

@@ -370,7 +370,8 @@ class DestructivePlansTest {
 
     private static Plan ofFormatOne(Plan plan) {
         var tree = (ObjectNode) assertDoesNotThrow(() -> JSON.readTree(plan.toJson()));
-        tree.put("format", 1).remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights", "origin"));
+        tree.put("format", 1)
+                .remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights", "origin"));
         for (var ops : tree.findValues("ops")) {
             ((ArrayNode) ops).removeIf(op -> op.path("kind").asText().equals("destroy"));
         }

@@ -35,7 +35,8 @@ class EarlierPlansTest extends WithSeededHosts {
         var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(saved));
         assertTrue(failed.failure().said().contains(why), failed::toString);
         assertEquals(List.of(), fleet.log(), "nothing was done");
-        assertTrue(kha.apply(Plan.read(fresh.cluster(), fresh.toJson())).orThrow().changes() > 0);
+        assertTrue(
+                kha.apply(Plan.read(fresh.cluster(), fresh.toJson())).orThrow().changes() > 0);
     }
 
     /** Its id has the digest of its snapshot, which only the simulation of that release gave. */
@@ -112,7 +113,8 @@ class EarlierPlansTest extends WithSeededHosts {
         running(c -> {});
         kha.apply(restore()).orThrow(); // which keeps a snapshot first
         createLaterObject();
-        needsItsOwnBackup("restore-kept", kha.restore(cluster, kha.snapshots(cluster).get(0)));
+        needsItsOwnBackup(
+                "restore-kept", kha.restore(cluster, kha.snapshots(cluster).get(0)));
         assertFalse(hasLaterObject());
     }
 

@@ -152,7 +152,8 @@ class HalfWrittenFilesTest extends WithSeededHosts {
     void aRotationDoesNotBeginWithTheCopyOfOtherWork() {
         running(c -> {});
         fleet.host("m1").write("/var/lib/kha/before-kubeadm" + VIP, "# removed since\n");
-        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)).orThrow();
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
+                .orThrow();
         assertFalse(fleet.host("m1").file(VIP).exists());
         assertEquals(List.of(), fleet.host("m1").below("/var/lib/kha/before-kubeadm"));
     }

@@ -12,9 +12,9 @@ class InitLayoutTest {
     @Test
     void onlyTheHostsAndTheVersionAreAScenariosOwn() {
         var written = InitLayout.WRITTEN;
-        var other = Examples.ha(written.kubernetes().toString()).with(c -> c.masters(written.masters())
-                .workers(written.workers())
-                .network(Cni.bridge("10.32.0.0/16")));
+        var other = Examples.ha(written.kubernetes().toString())
+                .with(c ->
+                        c.masters(written.masters()).workers(written.workers()).network(Cni.bridge("10.32.0.0/16")));
         assertEquals(Definition.toYaml(written), Definition.toYaml(InitLayout.of(other)));
     }
 }

@@ -48,7 +48,7 @@ final class Internals {
     static List<Wait> waits(Plan plan, Job job, Kha kha) {
         var engine = field(kha, "engine");
         var cluster = plan.cluster();
-        var planner = call(engine, "planner", cluster, job, call(engine, "facts", cluster));
+        var planner = call(engine, "planner", cluster, job, call(engine, "begin", cluster));
         var waits = new ArrayList<Wait>();
         for (var step : plan.steps()) {
             var ops = (List<?>) ((Optional<?>) call(planner, "ops", step)).orElseThrow();

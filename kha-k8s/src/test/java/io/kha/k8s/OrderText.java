@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /** A recipe as lines for a recording: for each step what it is, what it waits for, and its hosts in some clusters. */
 final class OrderText {
     private static final int WIDTH = 150;
-    private static final List<String> KINDS = List.of(
-            "MaintenanceStep", "BatchedStep", "DrainingStep", "StepSeries", "Destructive", "Disruptive");
+    private static final List<String> KINDS =
+            List.of("MaintenanceStep", "BatchedStep", "DrainingStep", "StepSeries", "Destructive", "Disruptive");
 
     private final Map<String, Cluster> layouts;
 

@@ -47,7 +47,9 @@ class PlanOriginTest extends WithSeededHosts {
                 planWith(c -> c.system(s -> s.sysctl(Map.of("vm.max_map_count", "262144")))),
                 planWith(c -> c.workers(List.of()).leaving(List.of(w1))))) {
             refused(plan.toJson(), "saved for another definition");
-            var earlier = plan.toJson().replace("\"format\" : 4", "\"format\" : 3").replaceFirst("\"origin\" : \\{[^}]*},", "");
+            var earlier = plan.toJson()
+                    .replace("\"format\" : 4", "\"format\" : 3")
+                    .replaceFirst("\"origin\" : \\{[^}]*},", "");
             refused(earlier, "may be for another definition");
         }
     }
@@ -69,9 +71,14 @@ class PlanOriginTest extends WithSeededHosts {
     }
 
     private Cluster withPassword(String password) {
-        return cluster.with(c -> c.downloads(d -> d).addons(Addons.of(
-                Chart.of("db", "https://charts.example.org", "db", "1.0.0").values(Map.of("adminPassword", password)),
-                Manifests.of("key", "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {a: " + password + "}}"))));
+        return cluster.with(c -> c.downloads(d -> d)
+                .addons(Addons.of(
+                        Chart.of("db", "https://charts.example.org", "db", "1.0.0")
+                                .values(Map.of("adminPassword", password)),
+                        Manifests.of(
+                                "key",
+                                "{apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {a: " + password
+                                        + "}}"))));
     }
 
     @Test
@@ -83,8 +90,10 @@ class PlanOriginTest extends WithSeededHosts {
     void theDigestIgnoresTheOrderOfAMap() {
         var dual = DualStack.of("fd00:244::/56", "fd00:96::/112");
         assertEquals(
-                digest(cluster.with(c -> c.dualStack(dual.address("m1", "fd00::1").address("w1", "fd00::2")))),
-                digest(cluster.with(c -> c.dualStack(dual.address("w1", "fd00::2").address("m1", "fd00::1")))));
+                digest(cluster.with(
+                        c -> c.dualStack(dual.address("m1", "fd00::1").address("w1", "fd00::2")))),
+                digest(cluster.with(
+                        c -> c.dualStack(dual.address("w1", "fd00::2").address("m1", "fd00::1")))));
     }
 
     private Cluster readIn(String folder, String name) {
@@ -116,7 +125,9 @@ class PlanOriginTest extends WithSeededHosts {
     private void applyUnnamed(Plan plan, String job) {
         var named = String.join(" ", origin(plan).job());
         assertTrue(named.matches(job), named);
-        var copy = Plan.of(cluster, plan.steps(), plan.problems(), 0, plan.absent()).withIdentity(plan.identity().orElseThrow()).withRevision(plan.revision(), plan.updatesHistory());
+        var copy = Plan.of(cluster, plan.steps(), plan.problems(), 0, plan.absent())
+                .withIdentity(plan.identity().orElseThrow())
+                .withRevision(plan.revision(), plan.updatesHistory());
         assertTrue(kha.apply(copy).orThrow().changes() > 0);
     }
 

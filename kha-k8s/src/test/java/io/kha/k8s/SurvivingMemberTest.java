@@ -31,7 +31,14 @@ class SurvivingMemberTest extends WithSnapshots {
 
     @SlowAfterFirstCase
     @ParameterizedTest
-    @CsvSource({"init,replaced", "units,replaced", "containers,left out", "stacked,left out", "stacked,wiped", "binaries,wiped"})
+    @CsvSource({
+        "init,replaced",
+        "units,replaced",
+        "containers,left out",
+        "stacked,left out",
+        "stacked,wiped",
+        "binaries,wiped"
+    })
     void theMessagesLeadToAWholeCluster(String layout, String lost) throws IOException {
         threeMasters(layout);
         var survivor = host(2);
@@ -111,7 +118,8 @@ class SurvivingMemberTest extends WithSnapshots {
                                 : answer);
         Runnable fromOlder = () -> kha.backup(cluster, newFile(), host(1).name());
         try (var files = Files.walk(Path.of("../kha-core/src/test/resources/wal"))) {
-            var olders = files.filter(file -> file.toString().endsWith("-older.wal")).toList();
+            var olders =
+                    files.filter(file -> file.toString().endsWith("-older.wal")).toList();
             assertFalse(olders.isEmpty());
             for (var older : olders) {
                 giveWal(1, Files.readAllBytes(older));

@@ -82,7 +82,8 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         return new Writer(sources, new TreeMap<>(), new TreeMap<>(), true).yaml(draft);
     }
 
-    private static Map<String, String> contents(Cluster cluster, Inventory inventory, Sources sources, UnaryOperator<String> counted) {
+    private static Map<String, String> contents(
+            Cluster cluster, Inventory inventory, Sources sources, UnaryOperator<String> counted) {
         UnaryOperator<String> ofText = text -> digest(Content.of(counted.apply(text)));
         var all = new TreeMap<String, String>();
         for (var chart : Charts.of(cluster)) {
@@ -117,7 +118,8 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         return all;
     }
 
-    private static void addFiles(String prefix, Map<String, ConfigFile> files, UnaryOperator<String> ofText, Map<String, String> to) {
+    private static void addFiles(
+            String prefix, Map<String, ConfigFile> files, UnaryOperator<String> ofText, Map<String, String> to) {
         files.forEach((name, file) -> {
             if (file.content() instanceof Content.Text plain) {
                 to.put(prefix + name, ofText.apply(plain.text()));

@@ -199,7 +199,8 @@ public record PlanDocument(
             whole(tree, "", remedy);
             for (var field : lacking(format.asInt()).properties()) {
                 if (((ObjectNode) tree).replace(field.getKey(), field.getValue()) != null) {
-                    throw new KhaException("the plan cannot be read: format " + format + " does not have the field \"" + field.getKey() + "\"" + remedy);
+                    throw new KhaException("the plan cannot be read: format " + format + " does not have the field \""
+                            + field.getKey() + "\"" + remedy);
                 }
             }
             if (!tree.has("addresses")) {

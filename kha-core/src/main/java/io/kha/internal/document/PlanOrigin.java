@@ -32,7 +32,8 @@ public record PlanOrigin(String kha, String definition, List<String> job, List<S
 
     private static Object call(Plan plan, String name, Object... arguments) {
         try {
-            var method = Plan.class.getDeclaredMethod(name, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));
+            var method = Plan.class.getDeclaredMethod(
+                    name, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));
             method.setAccessible(true);
             return method.invoke(plan, arguments);
         } catch (ReflectiveOperationException e) {

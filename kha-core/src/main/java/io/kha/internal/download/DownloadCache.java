@@ -219,6 +219,7 @@ public final class DownloadCache {
     }
 
     private Path checksumNote(Wanted wanted) {
-        return store.folder("checksums").resolve(TextDigest.of(wanted.checksums().orElseThrow() + " " + wanted.name()));
+        return store.folder("checksums")
+                .resolve(TextDigest.of(wanted.checksums().orElseThrow() + " " + wanted.name()));
     }
 }

@@ -95,13 +95,15 @@ public final class Engine implements AutoCloseable {
             var overtaken = job.overtaken(given, fleet);
             // Earlier formats do not tell, and of a plan without steps nothing else tells its job.
             boolean records = given.format() < 3 ? !given.isEmpty() : given.updatesHistory();
-            plan = PlanOrigin.of(fresh).on(given).with(fresh.steps(), fresh.problems(), fresh.executions())
+            plan = PlanOrigin.of(fresh)
+                    .on(given)
+                    .with(fresh.steps(), fresh.problems(), fresh.executions())
                     .withRevision(given.revision(), records && overtaken.isEmpty());
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
                             why -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
                     .or(() -> SavedPlanCheck.stale(given, fresh, planner))
-.or(() -> job.needless(given, fresh, fleet));
+                    .or(() -> job.needless(given, fresh, fleet));
             if (stale.isPresent()) {
                 var failure = stale.get();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));

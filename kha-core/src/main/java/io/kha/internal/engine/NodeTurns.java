@@ -59,8 +59,8 @@ final class NodeTurns {
             return List.of();
         }
         var left = ops.stream()
-                .dropWhile(
-                        op -> GateCall.is(op) && passed.getOrDefault(node, Set.of()).contains(op))
+                .dropWhile(op ->
+                        GateCall.is(op) && passed.getOrDefault(node, Set.of()).contains(op))
                 .toList();
         var next = begins && !inherited.isEmpty() ? inherited.get(0) : new Turn(node, left.get(0));
         if (GateCall.is(next.op())) {

@@ -89,7 +89,8 @@ final class ReadDigests {
         return Stream.of(seen.split(" "))
                 .map(entry -> entry.split("=", 2))
                 .filter(entry -> entry.length == 2)
-                .collect(Collectors.toMap(entry -> entry[0], entry -> entry[1], (first, second) -> first, TreeMap::new));
+                .collect(
+                        Collectors.toMap(entry -> entry[0], entry -> entry[1], (first, second) -> first, TreeMap::new));
     }
 
     private static String written(Map<String, String> hosts) {
@@ -137,7 +138,11 @@ final class ReadDigests {
     private boolean stillAnswers(@Nullable Host host, String recorded) {
         var named = Set.copyOf(List.of(recorded.split(":")));
         return host != null
-                && recorded.equals(digest(host, facts.asked(host).stream().filter(read -> named.contains(id(read))).toList()));
+                && recorded.equals(digest(
+                        host,
+                        facts.asked(host).stream()
+                                .filter(read -> named.contains(id(read)))
+                                .toList()));
     }
 
     private static String text(Read<?> read, @Nullable Object answer) {

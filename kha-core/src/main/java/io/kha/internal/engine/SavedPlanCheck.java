@@ -81,7 +81,7 @@ final class SavedPlanCheck {
                 .flatMap(step -> planner.ops(step).stream()
                         .filter(needed -> needed.stream().anyMatch(Op::changes)) // to wait is always allowed
                         .flatMap(needed -> held.whyNot(step, needed, planner.digests()).stream())
-.map(why -> Refusal.of(step.host(), step.id(), why, REMEDY)))
+                        .map(why -> Refusal.of(step.host(), step.id(), why, REMEDY)))
                 .findFirst()
                 .or(() -> LossBounds.refusal(saved, now.steps()))
                 .map(why -> Refusal.of(why.host(), why.step(), otherBuild(saved) + why.said(), why.remedy()));
@@ -92,7 +92,8 @@ final class SavedPlanCheck {
         var kha = PlanOrigin.of(saved).kha();
         return kha.equals(Build.current().toString())
                 ? ""
-                : "the saved plan comes from " + (kha.isEmpty() ? "an earlier version of kha" : "kha " + Shown.plain(kha))
+                : "the saved plan comes from "
+                        + (kha.isEmpty() ? "an earlier version of kha" : "kha " + Shown.plain(kha))
                         + ", and this is kha " + Build.current() + ": ";
     }
 
@@ -107,13 +108,16 @@ final class SavedPlanCheck {
     private Optional<String> whyNot(PlannedStep now, List<Op> ops, ReadDigests digests) {
         var before = shown.get(place(now));
         if (before == null) {
-            return Optional.of("the saved plan does not show this step, which has become necessary since (" + now.reason() + ")");
+            return Optional.of(
+                    "the saved plan does not show this step, which has become necessary since (" + now.reason() + ")");
         }
         var other = "the saved plan shows other changes for this step than it needs now";
         return digests.differing(ReadDigests.after(before, changed), now, hosts)
-                .map(host -> "the state that this step was planned for has changed since the plan was saved, on " + Shown.plain(host))
+                .map(host -> "the state that this step was planned for has changed since the plan was saved, on "
+                        + Shown.plain(host))
                 .or(() -> bounds.beyond(now.id(), now.host(), ops).map(what -> other + " (" + what + ")"))
-                .or(() -> Optional.of(other).filter(any -> !changed.contains(now.host()) && !within(before.diff(), now.diff())));
+                .or(() -> Optional.of(other)
+                        .filter(any -> !changed.contains(now.host()) && !within(before.diff(), now.diff())));
     }
 
     /**

@@ -56,7 +56,8 @@ final class UnfitWorkers {
     /** The names of the workers that answer and are left out. */
     List<String> leftOut() {
         return cluster.workers().stream()
-                .filter(worker -> facts.leftOut(worker) != null && !cluster.outForRepair().contains(worker))
+                .filter(worker ->
+                        facts.leftOut(worker) != null && !cluster.outForRepair().contains(worker))
                 .map(Host::name)
                 .toList();
     }
@@ -93,7 +94,11 @@ final class UnfitWorkers {
                 .filter(host -> job.absent().contains(host.name()) && mayBeLeftOut(host))
                 .forEach(host -> unfit.putIfAbsent(host, error)));
         unfit.forEach((host, error) -> facts.leaveOut(
-                host, Problem.warning(host.name(), "the worker answers, but is left out as requested: " + error.what(), error.remedy())));
+                host,
+                Problem.warning(
+                        host.name(),
+                        "the worker answers, but is left out as requested: " + error.what(),
+                        error.remedy())));
         return !unfit.isEmpty();
     }
 

@@ -43,7 +43,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The jobs of the engine: to apply a definition, to reset, to rotate and to restore. */
-public record ClusterJob(List<String> name, Recipe recipe, Inventory inventory, Set<String> absent, Consumer<Fleet> observer) implements Job {
+public record ClusterJob(
+        List<String> name, Recipe recipe, Inventory inventory, Set<String> absent, Consumer<Fleet> observer)
+        implements Job {
     // These words are in saved plans.
     private static final String APPLY = "apply";
     private static final String RESET_CLUSTER = "reset-cluster";
@@ -56,7 +58,8 @@ public record ClusterJob(List<String> name, Recipe recipe, Inventory inventory, 
     }
 
     private static List<String> name(String kind, List<?> arguments) {
-        return Stream.concat(Stream.of(kind), arguments.stream().map(String::valueOf)).toList();
+        return Stream.concat(Stream.of(kind), arguments.stream().map(String::valueOf))
+                .toList();
     }
 
     public static ClusterJob apply(Recipe recipe, Inventory inventory, Set<String> absent) {
@@ -95,7 +98,8 @@ public record ClusterJob(List<String> name, Recipe recipe, Inventory inventory, 
             case APPLY -> ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host));
             case RESET_CLUSTER -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
             case RESET_HOSTS -> ", or name it in " + Remedy.LEAVING.in(cluster);
-            case RESTORE -> "; or keep it switched off, and delete it from the definition or put a bare host in its place";
+            case RESTORE ->
+                "; or keep it switched off, and delete it from the definition or put a bare host in its place";
             default -> ", then plan again";
         };
     }
@@ -133,18 +137,22 @@ public record ClusterJob(List<String> name, Recipe recipe, Inventory inventory, 
             throws InterruptedException {
         var absent = new HashSet<>(plan.absent());
         absent.addAll(more);
-        var name = Optional.of(PlanOrigin.of(plan).job()).filter(it -> !it.isEmpty()).orElseGet(() -> bySteps(plan));
+        var name = Optional.of(PlanOrigin.of(plan).job())
+                .filter(it -> !it.isEmpty())
+                .orElseGet(() -> bySteps(plan));
         var arguments = name.subList(1, name.size());
-        Supplier<KhaException> unknown = () -> new KhaException(
-                "the plan is for a job that this kha does not know (" + Shown.plain(String.join(" ", name)) + "): plan again");
+        Supplier<KhaException> unknown = () -> new KhaException("the plan is for a job that this kha does not know ("
+                + Shown.plain(String.join(" ", name)) + "): plan again");
         return switch (name.get(0)) {
             case APPLY -> apply(recipe, inventory.get(), absent);
             case RESET_CLUSTER -> resetCluster(absent);
-            case RESET_HOSTS -> resetHosts(arguments.stream().map(plan.cluster()::host).toList(), absent);
-            case ROTATE -> rotate(
-                    inventory.get(),
-                    among(arguments, Rotation.values()).findFirst().orElseThrow(unknown),
-                    among(arguments, Rotation.Key.values()).toArray(Rotation.Key[]::new));
+            case RESET_HOSTS ->
+                resetHosts(arguments.stream().map(plan.cluster()::host).toList(), absent);
+            case ROTATE ->
+                rotate(
+                        inventory.get(),
+                        among(arguments, Rotation.values()).findFirst().orElseThrow(unknown),
+                        among(arguments, Rotation.Key.values()).toArray(Rotation.Key[]::new));
             case RESTORE -> {
                 var restore = restores.named(arguments, plan.cluster());
                 yield restore(apply(recipe, inventory.get(), absent), restore);
@@ -170,8 +178,7 @@ public record ClusterJob(List<String> name, Recipe recipe, Inventory inventory, 
     public List<Problem> review(
             Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
         observer.accept(fleet);
-        var own = new Review(
-                Topic.OPERATION, plan -> warning(fleet).stream().toList());
+        var own = new Review(Topic.OPERATION, plan -> warning(fleet).stream().toList());
         return Reviews.of(new Draft(recipe, fleet, steps, ops), own, refused);
     }
 

@@ -114,14 +114,16 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         boolean hasDigest = !PlanOrigin.of(plan).definition().isEmpty();
         boolean hasRun = History.of(fleet).entries().stream()
                 .filter(run -> run.number() > plan.revision())
-                .anyMatch(run -> (isRunOf(plan, run) && (hasDigest || run.ended())) || (!run.ended() && run.form().equals(form)));
+                .anyMatch(run -> (isRunOf(plan, run) && (hasDigest || run.ended()))
+                        || (!run.ended() && run.form().equals(form)));
         if (hasRun || (hasDigest && form.needs().isEmpty())) {
             return Optional.empty();
         }
         var needed = now.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
         return plan.steps().stream()
                 .filter(step -> !needed.contains(step.id()) && !now.absent().contains(step.host()))
-                .filter(step -> step.ops().stream().anyMatch(op -> hasDigest ? SENDS.contains(op.kind()) : !WAITS.contains(op.kind())))
+                .filter(step -> step.ops().stream()
+                        .anyMatch(op -> hasDigest ? SENDS.contains(op.kind()) : !WAITS.contains(op.kind())))
                 .findFirst()
                 .map(step -> Refusal.of(
                         step.host(),

@@ -128,7 +128,8 @@ public final class Restores implements AutoCloseable {
     /** The restore that a plan names. */
     Restore named(List<String> arguments, Cluster cluster) {
         return Restore.named(arguments, last)
-                .orElseThrow(() -> new KhaException("the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(cluster)));
+                .orElseThrow(
+                        () -> new KhaException("the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(cluster)));
     }
 
     @Override

@@ -64,7 +64,8 @@ public final class Flannel {
                             .anyMatch(taint -> taint.effect().equals("NoExecute"))) {
                         fields(object, "/spec/template/spec/tolerations/0").remove("effect");
                     }
-                    fields(object, "/spec/template/metadata/annotations").put("io.kha/config", TextDigest.of(network + cni));
+                    fields(object, "/spec/template/metadata/annotations")
+                            .put("io.kha/config", TextDigest.of(network + cni));
                     if (!cluster.kubernetes()
                             .atLeast(1, 17)) { // before 1.17 only kube-system could use this class (kubernetes#76310)
                         fields(object, "/spec/template/spec").remove("priorityClassName");

@@ -49,6 +49,8 @@ public record Build(String version, String commit, String committed) {
     /** Such as {@code 0.1.0-SNAPSHOT (80b5873d, 2026-12-31)}, with the date in UTC; only the version if the commit is unknown. */
     @Override
     public String toString() {
-        return commit.isEmpty() ? version : version + " (" + commit + ", " + committed.split("T", 2)[0] + ")";
+        return commit.isEmpty()
+                ? version
+                : version + " (" + commit + ", " + committed.split("T", 2)[0] + ")";
     }
 }

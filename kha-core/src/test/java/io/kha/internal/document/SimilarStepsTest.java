@@ -34,7 +34,19 @@ class SimilarStepsTest {
 
     private static String saved(int format, List<PlannedStep> steps) {
         return new PlanDocument(
-                        format, "c", PlanOrigin.UNKNOWN, "", 0, false, List.of(), Map.of(), List.of(), 0, Set.of(), List.of(), steps)
+                        format,
+                        "c",
+                        PlanOrigin.UNKNOWN,
+                        "",
+                        0,
+                        false,
+                        List.of(),
+                        Map.of(),
+                        List.of(),
+                        0,
+                        Set.of(),
+                        List.of(),
+                        steps)
                 .write();
     }
 

@@ -209,7 +209,8 @@ class SavedPlanTest {
     @Test
     void theRecordedReadsBindAStep_andNoOthers() {
         var random = new Random(7);
-        var reads = IntStream.range(0, 100).mapToObj(i -> Read.text("/opt/" + i)).toList();
+        var reads =
+                IntStream.range(0, 100).mapToObj(i -> Read.text("/opt/" + i)).toList();
         var used = new ArrayList<>(reads);
         var step = on("m1", step("fickle", Lists.concat(reads, List.of(Read.text("/opt/a"))), (seen, fleet) -> {
             used.subList(0, 50).forEach(seen::get);
@@ -260,7 +261,11 @@ class SavedPlanTest {
     void aRefusalNamesAnotherBuildThatSavedIt() {
         var json = saved(CURIOUS).replace(Build.current().toString(), "0.1.0 (0123abcd, 2026-01-02)");
         answers.set(0, "two");
-        refused(json, "curious", "comes from kha 0.1.0 (0123abcd, 2026-01-02), and this is kha " + Build.current(), CURIOUS);
+        refused(
+                json,
+                "curious",
+                "comes from kha 0.1.0 (0123abcd, 2026-01-02), and this is kha " + Build.current(),
+                CURIOUS);
     }
 
     @Test

@@ -72,8 +72,15 @@ public final class Stage {
 
     /** What of these operations a plan of those did not show. */
     public Optional<String> beyond(Step step, Host host, List<Op> shown, List<Op> ops) {
-        var planned =
-                new PlannedStep(step.id(), step.title(), host.name(), "", shown.stream().map(PlannedOps::of).toList(), false, List.of(), "");
+        var planned = new PlannedStep(
+                step.id(),
+                step.title(),
+                host.name(),
+                "",
+                shown.stream().map(PlannedOps::of).toList(),
+                false,
+                List.of(),
+                "");
         return new PlanBounds(Plan.of(cluster, List.of(planned), List.of(), 0, List.of()))
                 .beyond(step.id(), host.name(), ops);
     }

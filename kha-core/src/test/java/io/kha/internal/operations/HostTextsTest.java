@@ -42,7 +42,10 @@ class HostTextsTest {
         var filter = new SecretFilter(CLUSTER);
         var file = folder.resolve(bytes + ".zip");
         try (var engine = new Engine(
-                        new Connections(fleet, Runnable::run, 4, "test", new CallLog(List.of())), new SystemSource(fleet), null, "test");
+                        new Connections(fleet, Runnable::run, 4, "test", new CallLog(List.of())),
+                        new SystemSource(fleet),
+                        null,
+                        "test");
                 var archive = new DiagnosisFile(file, filter, Instant.EPOCH)) {
             var texts = new HostTexts(engine, CLUSTER, filter, missing::add);
             for (var text : texts.read(CLUSTER.hosts(), CLUSTER.masters()::contains, bytes)) {

@@ -36,7 +36,8 @@ final class CallGraph {
     CallGraph(List<Path> folders) throws IOException {
         for (var folder : folders) {
             try (var files = Files.walk(folder)) {
-                for (var file : files.filter(it -> it.toString().endsWith(".class")).toList()) {
+                for (var file :
+                        files.filter(it -> it.toString().endsWith(".class")).toList()) {
                     var type = new ClassNode();
                     new ClassReader(Files.readAllBytes(file)).accept(type, ClassReader.SKIP_DEBUG);
                     classes.put(type.name, type);

@@ -200,9 +200,7 @@ public final class NginxRuns extends NamedStep {
                 image,
                 List.of(),
                 Map.of(CONFIG, "/etc/nginx/nginx.conf:ro", ReadyApiservers.FOLDER, ReadyApiservers.FOLDER + ":ro"),
-                Map.of(
-                        LABEL,
-                        TextDigest.of(image + config).substring(0, 16)));
+                Map.of(LABEL, TextDigest.of(image + config).substring(0, 16)));
         var ops = new ArrayList<Op>(NeededOps.text(seen, CONFIG, config));
         var state = seen.get(new Read.Container(NAME));
         if (!state.running()

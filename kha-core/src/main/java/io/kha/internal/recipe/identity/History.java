@@ -98,7 +98,20 @@ public record History(List<Entry> entries) {
         }
 
         public Entry withEnd() {
-            return new Entry(number, began, author, kha, commit, committed, operation, true, definition, contents, needs, plan, absent);
+            return new Entry(
+                    number,
+                    began,
+                    author,
+                    kha,
+                    commit,
+                    committed,
+                    operation,
+                    true,
+                    definition,
+                    contents,
+                    needs,
+                    plan,
+                    absent);
         }
     }
 

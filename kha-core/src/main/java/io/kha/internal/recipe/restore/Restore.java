@@ -241,10 +241,13 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
      */
     public static Optional<Restore> named(List<String> arguments, Optional<Restore> last) {
         boolean swaps = arguments.contains(SWAPS);
-        return arguments.stream().filter(ID.asMatchPredicate()).findFirst().flatMap(id -> arguments.contains(WITH_BACKUP) || swaps && Kind.of(id) == Kind.RESTORE
-                ? last.filter(read -> read.id.regionMatches(0, id, 0, id.indexOf('-')))
-                        .map(read -> new Restore(id, read.backup, swaps))
-                : Optional.of(new Restore(id, Optional.empty(), swaps)));
+        return arguments.stream()
+                .filter(ID.asMatchPredicate())
+                .findFirst()
+                .flatMap(id -> arguments.contains(WITH_BACKUP) || swaps && Kind.of(id) == Kind.RESTORE
+                        ? last.filter(read -> read.id.regionMatches(0, id, 0, id.indexOf('-')))
+                                .map(read -> new Restore(id, read.backup, swaps))
+                        : Optional.of(new Restore(id, Optional.empty(), swaps)));
     }
 
     /** The arguments as far as a plan's steps show them; empty if it is no restore. */

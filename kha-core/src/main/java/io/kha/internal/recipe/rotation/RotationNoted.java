@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.rotation;
 
 import io.kha.Rotation;
-import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;

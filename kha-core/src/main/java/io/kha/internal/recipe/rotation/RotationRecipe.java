@@ -146,7 +146,8 @@ public final class RotationRecipe {
         var ids = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
         return StepId.stage(plan.steps()).map(stage -> {
             var keys = ALL.stream().filter(key -> ids.contains(key.step().in(stage)));
-            return Stream.<Object>concat(Stream.of(stage), keys.map(RotatedKey::key)).toList();
+            return Stream.<Object>concat(Stream.of(stage), keys.map(RotatedKey::key))
+                    .toList();
         });
     }
 }

@@ -37,7 +37,8 @@ public record ResetScope(Host host, List<String> lines) {
     }
 
     public static ResetScope of(Seen seen, Cluster cluster) {
-        return new ResetScope(seen.host(), CommandOutput.of(seen, read(cluster)).lines().toList());
+        return new ResetScope(
+                seen.host(), CommandOutput.of(seen, read(cluster)).lines().toList());
     }
 
     /** The paths of one kind; empty if there are none. */

@@ -158,8 +158,8 @@ public final class SystemPorts extends NamedStep {
 
     /** The ports that the default zone opens to all, so not those of rich rules. Where the settings are a link, as on Fedora, any zone counts. */
     private static Stream<PortRange> inFirewalld(Seen seen) {
-        var zone = Matches.of(DEFAULT_ZONE, seen.text(FIREWALLD_SETTINGS.path()))
-                .findFirst();
+        var zone =
+                Matches.of(DEFAULT_ZONE, seen.text(FIREWALLD_SETTINGS.path())).findFirst();
         return PORT.matcher(seen.get(ZONES).out().replaceAll("(?s)<rule\\b.*?</rule>", ""))
                 .results()
                 .filter(found -> zone.stream().allMatch(found.group(1)::equals))

@@ -161,9 +161,7 @@ public final class HostParts {
         text("/etc/hostname", name + "\n");
         text("/etc/resolv.conf", "nameserver 192.0.2.53\nnameserver 2001:db8:53::53\n");
         text("/etc/hosts", "127.0.0.1 localhost\n127.0.1.1 " + name + "\n");
-        text(
-                "/etc/machine-id",
-                TextDigest.of(name).substring(0, 32) + "\n");
+        text("/etc/machine-id", TextDigest.of(name).substring(0, 32) + "\n");
         text(
                 "/etc/os-release",
                 "PRETTY_NAME=\"Debian GNU/Linux forky/sid\"\nID=debian\nVERSION_CODENAME=forky\n"); // has containerd 2

@@ -50,20 +50,25 @@ public final class StaticPods {
     }
 
     List<Launch> defined(SimulatedHost host) {
-        return texts(host).flatMap(text -> read.computeIfAbsent(text, StaticPods::parse).stream()).toList();
+        return texts(host)
+                .flatMap(text -> read.computeIfAbsent(text, StaticPods::parse).stream())
+                .toList();
     }
 
     /** The manifest of the pod with this name. Do not change it. */
     public @Nullable JsonNode manifest(SimulatedHost host, String name) {
         return texts(host)
                 .flatMap(text -> trees.computeIfAbsent(text, YamlTrees::ifReadable).stream())
-                .filter(pod -> pod.path("metadata").path("name").asText().equals(name) && pod.path("spec").isObject())
+                .filter(pod -> pod.path("metadata").path("name").asText().equals(name)
+                        && pod.path("spec").isObject())
                 .findFirst()
                 .orElse(null);
     }
 
     private static Stream<String> texts(SimulatedHost host) {
-        return host.below(FOLDER).stream().filter(path -> path.endsWith(".yaml")).map(host::text);
+        return host.below(FOLDER).stream()
+                .filter(path -> path.endsWith(".yaml"))
+                .map(host::text);
     }
 
     private static List<Launch> parse(String manifest) {

@@ -109,7 +109,8 @@ final class HostScripts implements Program {
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
             case "rotate-control-plane" ->
-                new KubeadmFiles(host).guarded(() -> new ChangeScripts(host).rotateControlPlane(!arguments.get(0).isEmpty(), input));
+                new KubeadmFiles(host).guarded(() -> new ChangeScripts(host)
+                        .rotateControlPlane(!arguments.get(0).isEmpty(), input));
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
             case "pull-images",

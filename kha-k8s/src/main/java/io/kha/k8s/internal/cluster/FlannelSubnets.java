@@ -39,8 +39,8 @@ final class FlannelSubnets extends ApiCheck {
         }
         var nodes = NodesAsDefined.nodes(api, fleet.cluster());
         for (var host : fleet.answering(NodesReady.nodes(fleet.cluster()))) {
-            var subnets = Matches.of(SUBNET, fleet.seen(host).text(SUBNETS.path()))
-                    .toList();
+            var subnets =
+                    Matches.of(SUBNET, fleet.seen(host).text(SUBNETS.path())).toList();
             Stream.ofNullable(nodes.get(host))
                     .filter(node -> !subnets.isEmpty())
                     .flatMap(node -> Stream.concat(
