@@ -1,10 +1,10 @@
 package io.kha.internal.render;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Kubeadm;
-import io.kha.internal.util.JsonTrees;
 import io.kha.transport.Content;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,11 @@ public final class AuditLog {
     }
 
     private static boolean isJson(String text) {
-        return JsonTrees.orMissing(text).isObject();
+        try {
+            return JSON.readTree(text).isObject();
+        } catch (JsonProcessingException e) {
+            return false;
+        }
     }
 
     /** Each policy has a file of its own, so an apiserver that restarts before its turn still finds the policy that it had. */
