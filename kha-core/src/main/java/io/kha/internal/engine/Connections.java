@@ -147,7 +147,7 @@ public final class Connections implements AutoCloseable {
             throws TransportException, InterruptedException {
         counter.incrementAndGet();
         try {
-            return log.executed(host, batch, watch, () -> connection.execute(batch, watch));
+            return log.executed(host, batch, watch, () -> connection.execute(WithoutNotes.of(batch), watch));
         } catch (InterruptedException | RuntimeException e) {
             drop(host); // whatever it was, nobody knows what comes next on this connection
             throw e;

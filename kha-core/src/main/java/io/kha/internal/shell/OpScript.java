@@ -2,7 +2,6 @@ package io.kha.internal.shell;
 
 import io.kha.internal.handover.Handover;
 import io.kha.internal.handover.Share;
-import io.kha.internal.logs.Awaiting;
 import io.kha.internal.util.Lists;
 import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
@@ -98,7 +97,7 @@ final class OpScript {
         } else if (op instanceof Op.Exec e) {
             exec(e);
         } else if (op instanceof Op.Await a) {
-            call(op, null, words("poll", Names.exactSeconds(a.interval()), WithoutProxy.of(Awaiting.command(a))));
+            call(op, null, words("poll", Names.exactSeconds(a.interval()), WithoutProxy.of(a.condition())));
         } else {
             throw new IllegalArgumentException("a host's shell cannot do this operation: " + op.describe());
         }
