@@ -65,6 +65,19 @@ class RecordedPlansTest extends WithRecordedPlans {
     }
 
     @Test
+    void initLayout() {
+        change("bring-up", InitLayout::set);
+        record("a flag", planWith(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, Map.of("v", "2")))));
+        renewal();
+        rotation();
+        apply("restore", restore());
+        change("three masters", c -> c.masters(m1, m2, m3));
+        record("upgrade", planWith(c -> c.kubernetes("1.36.3")));
+        record("two masters leave", planWith(c -> c.masters(m1).leaving(List.of(m2, m3))));
+        record("reset", kha.resetCluster(cluster));
+    }
+
+    @Test
     void binaries() {
         change("bring-up", c -> c.programs(programs("1.35.6")).binaries(Binaries.units()));
         change(
