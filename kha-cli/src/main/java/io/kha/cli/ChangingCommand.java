@@ -109,7 +109,8 @@ abstract class ChangingCommand extends ClusterCommand {
             return done ? Main.DONE : Main.FAILED;
         }
         if (plan.saved()) {
-            people().println("The plan as it was saved. kha does only what is left of it, unless it is old:");
+            people().println(
+                            "The plan as it was saved. kha does only what is left of it, and refuses it if it is out of date:");
         }
         people().print(shown(plan, diff));
         approval.require(terminal(), plan.cluster().name(), plan.isDestructive());

@@ -70,6 +70,20 @@ class PlanOriginTest extends WithSeededHosts {
         assertEquals(0, kha.apply(repair).orThrow().changes(), "no secret has a part in that");
     }
 
+    @Test
+    void anOldPasswordIsNoticedBesideAnotherChangeOfItsManifest() {
+        var text = """
+                {apiVersion: v1, kind: ConfigMap, metadata: {name: map}, data: {a: %s}}
+                ---
+                {apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {a: %s}}
+                """;
+        running(c -> {});
+        given(c -> c.addons(Addons.of(Manifests.of("web", text.formatted("old", "swordfish")))));
+        var plan = planWith(c -> c.addons(Addons.of(Manifests.of("web", text.formatted("new", "opensesame")))));
+        cluster = cluster.with(c -> c.addons(Addons.of(Manifests.of("web", text.formatted("new", "swordfish")))));
+        refused(plan.toJson(), "other secrets or files");
+    }
+
     private Cluster withPassword(String password) {
         return cluster.with(c -> c.downloads(d -> d)
                 .addons(Addons.of(

@@ -62,7 +62,7 @@ final class SavedPlanCheck {
             return Optional.of(Refusal.of(
                     saved.cluster().name(),
                     "plan",
-                    "the plan was saved for another definition than the one that it is applied with",
+                    "the plan was saved for another definition: a setting differs, or a manifest, values or a file that the definition names",
                     "apply it with the definition that it was made for, or plan again with this one"));
         }
         var missing = MissingSteps.refusal(saved, step -> planner.ops(step).isPresent());
@@ -111,7 +111,8 @@ final class SavedPlanCheck {
             return Optional.of(
                     "the saved plan does not show this step, which has become necessary since (" + now.reason() + ")");
         }
-        var other = "the saved plan shows other changes for this step than it needs now";
+        var other =
+                "the saved plan shows other changes for this step: the host, a secret, a local file or kha has changed since";
         return digests.differing(ReadDigests.after(before, changed), now, hosts)
                 .map(host -> "the state that this step was planned for has changed since the plan was saved, on "
                         + Shown.plain(host))

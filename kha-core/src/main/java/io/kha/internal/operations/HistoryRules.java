@@ -4,9 +4,9 @@ import io.kha.Failure;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedOp;
-import io.kha.PlannedStep;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.StepLosses;
 import io.kha.internal.engine.Job;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
@@ -26,6 +26,7 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,8 +107,9 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
      * differ, a step that would send them is needless although the plan has never run.
      */
     Optional<Failure> needless(Plan plan, Plan now, Fleet fleet) {
-        // A first run can change hosts before any master keeps a history.
-        if (!records() || (plan.format() > 2 && !plan.updatesHistory()) || (plan.revision() == 0 && !now.isEmpty())) {
+        // Without a history nothing tells whether it has run, and a first run can change hosts before there is one.
+        boolean unknown = plan.revision() == 0 || History.of(fleet).newest().isEmpty();
+        if (!records() || (plan.format() > 2 && !plan.updatesHistory()) || (unknown && !now.isEmpty())) {
             return Optional.empty();
         }
         var form = form(fleet);
@@ -119,16 +121,19 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         if (hasRun || (hasDigest && form.needs().isEmpty())) {
             return Optional.empty();
         }
-        var needed = now.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
+        var needed = now.steps().stream()
+                .flatMap(step -> step.ops().stream().map(op -> List.of(step.id(), op.with())))
+                .collect(Collectors.toSet());
         return plan.steps().stream()
-                .filter(step -> !needed.contains(step.id()) && !now.absent().contains(step.host()))
-                .filter(step -> step.ops().stream()
-                        .anyMatch(op -> hasDigest ? SENDS.contains(op.kind()) : !WAITS.contains(op.kind())))
+                .filter(step -> !now.absent().contains(step.host()))
+                .filter(step -> StepLosses.executed(step).stream()
+                        .filter(op -> hasDigest ? SENDS.contains(op.kind()) : !WAITS.contains(op.kind()))
+                        .anyMatch(op -> !needed.contains(List.of(step.id(), op.with()))))
                 .findFirst()
                 .map(step -> Refusal.of(
                         step.host(),
                         step.id(),
-                        "this step is not needed although the plan has never run, so the plan may be for another definition, or for other secrets or files",
+                        "a change of this step is not needed although the plan has never run, so the plan may be for another definition, or for other secrets or files",
                         "apply it with the definition that it was made for, or plan again with this one"));
     }
 

@@ -53,7 +53,8 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
     public Decision decide(Seen seen, Fleet fleet) {
         return TimerFiles.wanted(seen.host(), fleet.cluster())
                 .map(timer -> Decision.of(
-                        "the timer is missing, stopped, or was set for another definition", set(timer, seen, fleet)))
+                        "the timer is missing, stopped, or was set for another definition or by another kha",
+                        set(timer, seen, fleet)))
                 .orElseGet(() -> Decision.of(
                         "the definition has no timer for this host", deletes ? TimerFiles.removed(seen) : List.of()));
     }

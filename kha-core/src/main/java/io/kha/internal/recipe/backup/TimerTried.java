@@ -60,7 +60,7 @@ public final class TimerTried extends FixedReadsStep implements MaintenanceStep,
             ops.addAll(TimerFiles.noted(seen, List.of(TimerFiles.folder(seen.host(), fleet.cluster()))));
         }
         ops.add(new Op.Remove(TimerFiles.UNTRIED.path()));
-        return Decision.change("the timer is new, or the definition has changed", ops);
+        return Decision.change("the timer is new, or the definition or kha has changed", ops);
     }
 
     @Override
