@@ -37,6 +37,7 @@ class MaintainerTest {
     }
 
     @Test
+    @Tag("slow")
     void itsDefinitionsPlansAndHistoryOpenWhole() throws IOException {
         assertEquals(PROD, Definition.read(LEFT.resolve("prod.yaml")));
         assertEquals(Maintainer.STORAGE, Definition.read(LEFT.resolve("storage.json")));

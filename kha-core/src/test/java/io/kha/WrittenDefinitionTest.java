@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +104,7 @@ class WrittenDefinitionTest {
     }
 
     @Test
+    @Tag("slow")
     void whatIsWritten_isReadAsTheSameCluster() {
         for (int seed = 0; seed < 300; seed++) {
             var cluster = cluster(new Random(seed));

@@ -23,6 +23,7 @@ class RealityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1.36.2", "1.20.2"})
+    @Tag("slow")
     void theSimulationAnswersAsRealHostsDid(String version) throws Exception {
         var replay = new Replay(Recorded.lines(version), new RecordedValues(folder, version));
         var differences = new ArrayList<>(replay.differences());

@@ -14,12 +14,14 @@ import io.kha.transport.Transport;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A client of the official library through the masters. */
 @Timeout(60)
 @OpensTunnels
+@Tag("slow")
 class ClusterClientTest {
     private final LoopbackHost host = new LoopbackHost();
     private final Transport ssh = new Transport() {

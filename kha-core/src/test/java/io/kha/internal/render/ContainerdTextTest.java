@@ -7,6 +7,7 @@ import io.kha.ContainerdSettings;
 import io.kha.Hostile;
 import io.kha.InvalidClusterException;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** containerd's settings go into TOML without escapes, so their checks must refuse all that would need one. */
@@ -14,6 +15,7 @@ class ContainerdTextTest {
     private static final Set<String> STEPS = Set.of("runtime/ready");
 
     @Test
+    @Tag("slow")
     void textArrivesInTheFileAsItIs_orIsRefused() throws Exception {
         var sinks = new Sinks();
         var places = Place.all().stream()
