@@ -8,15 +8,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.TextDigest;
 import io.kha.step.Fleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.ContainerState;
-import io.kha.transport.Digests;
 import io.kha.transport.FileState;
 import io.kha.transport.ImageList;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,16 +71,13 @@ final class ReadDigests {
     private String digest(Host host, Collection<Read<?>> reads) {
         var answers = new TreeMap<String, String>();
         reads.forEach(read -> answers.put(id(read), text(read, facts.find(host, read))));
-        var digest = sha256((facts.silence(host) == null) + " " + answers).substring(0, DIGEST_LENGTH);
+        var digest =
+                TextDigest.of((facts.silence(host) == null) + " " + answers).substring(0, DIGEST_LENGTH);
         return String.join(":", Lists.concat(List.of(digest), answers.keySet()));
     }
 
     private String id(Read<?> read) {
-        return ids.computeIfAbsent(read, any -> sha256(read.toString()).substring(0, ID_LENGTH));
-    }
-
-    private static String sha256(String text) {
-        return Digests.sha256(text.getBytes(StandardCharsets.UTF_8));
+        return ids.computeIfAbsent(read, any -> TextDigest.of(read.toString()).substring(0, ID_LENGTH));
     }
 
     /** Empty before format 4, which did not name the reads. */
