@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  *
  * <p>{@code %s} stands for an argument. A collection becomes a list of names, and the command writes a constant in lower case.
  *
+ * <p>A remedy separates its alternatives by semicolons, the least destructive first, and names a constant only for what the user should
+ * do. {@code CrossingTest} follows remedies by these constants.
+ *
  * @hidden
  */
 public enum Remedy {
@@ -57,6 +60,13 @@ public enum Remedy {
     BUNDLE_HELM(".helm(..)", "--helm"),
     OTHER_CACHE("use another one", "name another one with --cache"),
     SECRETS(", or provide them with Definition.read(file, name -> ...)", ""),
+
+    // What an operator does in an incident
+    REACH("make %s reachable", "make %s reachable"),
+    ALLOW_EVICTION("let the PDB allow an eviction", "let the PDB allow an eviction"),
+    ADD_MASTER("add a master", "add a master"),
+    END_REPAIR("remove %s from .outForRepair(..)", "remove %s from `outForRepair`"),
+    SET_VERSION(".kubernetes(\"%s\")", "`kubernetes: %s`"),
 
     // Logins
     USER("to Ssh.as in the program", "as `ssh: {user: NAME}`"),
