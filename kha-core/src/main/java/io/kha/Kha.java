@@ -340,7 +340,7 @@ public final class Kha implements AutoCloseable {
         Problem.requireNone(plan.errors());
         requireApi(); // the plan may have been made elsewhere
         var accepted = HostNames.of(plan.cluster(), absent);
-        if (plan.isEmpty() && !plan.saved() && !plan.updatesHistory()) {
+        if (plan.isUpToDate() && !plan.saved() && !plan.updatesHistory()) {
             return new Outcome.Applied(0, 0);
         }
         Supplier<Outcome> run = () -> calls.run(() -> resources.apply(plan, recipe, accepted, listener, cancellation));

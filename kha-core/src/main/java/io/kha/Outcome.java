@@ -39,25 +39,30 @@ public sealed interface Outcome {
     }
 
     /**
-     * The apply was cancelled, or its {@link MaintenanceWindow} is closed.
+     * The apply was cancelled, its {@link MaintenanceWindow} is closed, or it has done all but what its plan {@linkplain Plan#postponed() postpones}.
      *
      * @param changes the number of steps that changed something before
      * @param remaining the steps that were not applied; to continue, plan again
      */
     record Cancelled(int changes, Plan remaining) implements Outcome {
-        /** The {@link Problem#where()} of a {@link #reason()}. */
+        /** The {@link Problem#where()} of the {@link #reason()} at a closed window. */
         public static final String WINDOW = "maintenance window";
 
-        /** Says that the window is closed, and which nodes remain; empty if the window has held nothing back. */
+        /** The {@link Problem#where()} of the {@link #reason()} for postponed work. */
+        public static final String POSTPONED = "postponed";
+
+        /** Says that the window is closed and which nodes remain, or else why work is postponed; empty after a mere cancellation. */
         public Optional<Problem> reason() {
             return remaining.problems().stream()
                     .filter(problem -> problem.where().equals(WINDOW))
-                    .findFirst();
+                    .findFirst()
+                    .or(() -> remaining.postponed().stream().filter(any -> remaining.isEmpty()).findFirst());
         }
 
         @Override
         public String toString() {
-            var counts = " after " + Plan.counted(changes, "change") + ", " + remain(remaining);
+            var rest = remaining.isEmpty() && !remaining.postponed().isEmpty() ? "the rest is postponed" : remain(remaining);
+            var counts = " after " + Plan.counted(changes, "change") + ", " + rest;
             return reason().map(why -> "stopped" + counts + ": " + why.what() + "\n  what to do: " + why.remedy())
                     .orElse("cancelled" + counts);
         }

@@ -247,9 +247,21 @@ public final class Plan {
         return steps.isEmpty();
     }
 
-    /** Returns whether there is nothing to do and nothing is wrong: the plan has no steps and no errors. It may have warnings. */
+    /** Returns whether there is nothing to do and nothing is wrong: the plan has no steps and no errors, and postpones nothing. It may have warnings. */
     public boolean isUpToDate() {
-        return isEmpty() && errors().isEmpty();
+        return isEmpty() && errors().isEmpty() && postponed().isEmpty();
+    }
+
+    /**
+     * The warnings that say which work has to wait for a later plan, why, and what ends the wait. That work is not among the {@link
+     * #steps()}. An apply does those, and then ends as {@link Outcome.Cancelled}.
+     */
+    public List<Problem> postponed() {
+        return problems.stream().filter(Plan::postpones).toList();
+    }
+
+    private static boolean postpones(Problem problem) {
+        return problem.where().equals(Outcome.Cancelled.POSTPONED);
     }
 
     /**
@@ -372,7 +384,7 @@ public final class Plan {
 
     private static String listed(List<Problem> problems) {
         return Problem.merged(problems).stream()
-                .map(p -> (p.severity() == Problem.Severity.ERROR ? "! error: " : "! warning: ") + p + "\n")
+                .map(p -> (p.severity() == Problem.Severity.ERROR ? "! error: " : postpones(p) ? "! " : "! warning: ") + p + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -391,7 +403,7 @@ public final class Plan {
     @Override
     public String toString() {
         var errors = Problem.merged(errors()).size();
-        var warnings = Problem.merged(problems).size() - errors;
+        var warnings = Problem.merged(problems).size() - errors - postponed().size();
         var text = cluster.name() + ": ";
         if (errors > 0) {
             text += "cannot be applied: " + counted(errors, "problem");
@@ -399,6 +411,9 @@ public final class Plan {
             text += "no changes";
         } else {
             text += counted(changes(), "change") + " on " + places(steps);
+        }
+        if (errors == 0 && !postponed().isEmpty()) {
+            text += " now, other work is postponed";
         }
         if (warnings > 0) {
             text += ", " + counted(warnings, "warning");

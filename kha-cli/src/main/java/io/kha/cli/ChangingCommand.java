@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -105,8 +106,8 @@ abstract class ChangingCommand extends ClusterCommand {
                 }
             });
             boolean done = outcome instanceof Outcome.Applied;
-            report(done ? plan.summary() : outcome, outcome);
-            return done ? Main.DONE : Main.FAILED;
+            report(done || (!plan.saved() && !plan.postponed().isEmpty()) ? plan.summary() : outcome, outcome);
+            return exit(outcome);
         }
         if (plan.saved()) {
             people().println(
@@ -124,11 +125,15 @@ abstract class ChangingCommand extends ClusterCommand {
                 people().println("Nothing of this plan was left: nothing was built, changed or destroyed now.");
             }
             report(outcome, outcome);
-            return outcome.match(
-                    done -> Main.DONE,
-                    failed -> Main.FAILED,
-                    stopped -> stopped.reason().isPresent() ? Main.DIFFERS : Main.FAILED);
+            return exit(outcome);
         });
+    }
+
+    private static int exit(Outcome outcome) {
+        return outcome.match(
+                done -> Main.DONE,
+                failed -> Main.FAILED,
+                stopped -> stopped.reason().isPresent() ? Main.DIFFERS : Main.FAILED);
     }
 
     /** All stages together give one document. */
@@ -161,7 +166,7 @@ abstract class ChangingCommand extends ClusterCommand {
                                 "changes",
                                 earlierChanges + cancelled.changes(),
                                 "problems",
-                                List.of(why)))
+                                Stream.concat(Stream.of(why), cancelled.remaining().postponed().stream()).distinct().toList()))
                         .orElse(Map.of("outcome", "cancelled", "changes", earlierChanges + cancelled.changes())));
     }
 }

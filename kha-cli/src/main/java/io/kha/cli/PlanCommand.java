@@ -56,6 +56,6 @@ final class PlanCommand extends ClusterCommand {
         if (!plan.errors().isEmpty()) {
             return Main.FAILED;
         }
-        return plan.isEmpty() && stages.size() == 1 ? Main.DONE : Main.DIFFERS;
+        return plan.isUpToDate() && stages.size() == 1 ? Main.DONE : Main.DIFFERS;
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.step;
 
+import io.kha.Outcome;
 import io.kha.transport.Op;
 import java.util.List;
 
@@ -34,6 +35,17 @@ public sealed interface Decision {
      * @param remedy what to do about the problem
      */
     record Refused(String where, String what, String remedy) implements Decision {}
+
+    /**
+     * The step has work that has to wait for a later plan. The plan lists it in {@link io.kha.Plan#postponed()}, leaves the step out on all
+     * hosts together with the later steps that may depend on it, and does the rest. Once the apply runs, it counts as a refusal.
+     *
+     * @param what why the step has to wait
+     * @param remedy what ends the wait
+     */
+    static Decision postponed(String what, String remedy) {
+        return new Refused(Outcome.Cancelled.POSTPONED, what, remedy);
+    }
 
     /** Nothing to do. */
     static Decision satisfied() {

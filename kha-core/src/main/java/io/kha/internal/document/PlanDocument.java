@@ -15,6 +15,7 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Agenda;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.JsonSize;
@@ -205,6 +206,9 @@ public record PlanDocument(
             }
             if (!tree.has("addresses")) {
                 ((ObjectNode) tree).putObject("addresses");
+            }
+            if (tree.get("origin") instanceof ObjectNode origin) {
+                origin.putIfAbsent("agenda", JSON.valueToTree(Agenda.AS_IN_RECIPE));
             }
             var document = JSON.treeToValue(tree, PlanDocument.class);
             document.eachOnce(remedy);

@@ -3,6 +3,7 @@ package io.kha.internal.document;
 import io.kha.Cluster;
 import io.kha.Plan;
 import io.kha.internal.definition.NormalForm;
+import io.kha.internal.step.Agenda;
 import io.kha.internal.util.Build;
 import java.util.HashSet;
 import java.util.List;
@@ -16,10 +17,11 @@ import java.util.stream.Stream;
  * @param definition the {@link NormalForm#digest(Cluster) digest} of the definition; empty until the plan is saved
  * @param job the job's kind and then its arguments, such as {@code [reset-hosts, w1]}
  * @param leftOut the workers that answer, but are unfit and left out
+ * @param agenda the steps that are postponed or moved
  */
-public record PlanOrigin(String kha, String definition, List<String> job, List<String> leftOut) {
+public record PlanOrigin(String kha, String definition, List<String> job, List<String> leftOut, Agenda agenda) {
     /** Of a plan from before format 4, or from {@link Plan#of}. */
-    public static final PlanOrigin UNKNOWN = new PlanOrigin("", "", List.of(), List.of());
+    public static final PlanOrigin UNKNOWN = new PlanOrigin("", "", List.of(), List.of(), Agenda.AS_IN_RECIPE);
 
     public static PlanOrigin of(Plan plan) {
         return (PlanOrigin) call(plan, "origin");
@@ -44,7 +46,7 @@ public record PlanOrigin(String kha, String definition, List<String> job, List<S
     /** As a document has it. A plan that was read keeps its own, whichever definition it was read with. */
     public PlanOrigin saved(Cluster cluster) {
         return definition.isEmpty()
-                ? new PlanOrigin(Build.current().toString(), NormalForm.digest(cluster), job, leftOut)
+                ? new PlanOrigin(Build.current().toString(), NormalForm.digest(cluster), job, leftOut, agenda)
                 : this;
     }
 

@@ -8,13 +8,16 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Keeps a run from beginning nodes once its maintenance window has closed. */
 final class ClosingTime {
@@ -35,6 +38,21 @@ final class ClosingTime {
         return held;
     }
 
+    /** Whether a run may not even begin. Hosts may join between two windows, if the drains that remain hold up all other changes. */
+    boolean holdsAll(Plan plan, Recipe recipe) {
+        var held = heldSteps(recipe);
+        var ahead = plan.steps().stream().takeWhile(step -> !held.contains(step.id())).toList();
+        var joining = ahead.stream().filter(step -> Trait.JOINS.isOf(step.id())).map(PlannedStep::host).collect(Collectors.toSet());
+        return holds()
+                && (joining.isEmpty()
+                        || ahead.size() == plan.changes()
+                        || !ahead.stream().allMatch(step -> joining.contains(step.host()) || Trait.REPAIRS.isOf(step.id())));
+    }
+
+    private static List<String> heldSteps(Recipe recipe) {
+        return recipe.placements().stream().map(Placement::step).filter(ClosingTime::applies).map(Step::id).toList();
+    }
+
     boolean hasHeld() {
         return held;
     }
@@ -49,14 +67,9 @@ final class ClosingTime {
         if (!held) {
             return rest;
         }
-        var ids = recipe.placements().stream()
-                .map(Placement::step)
-                .filter(ClosingTime::applies)
-                .map(Step::id)
-                .filter(id -> !id.equals(StepId.REPAIR_DRAINED.id())) // its host is not the node
-                .toList();
+        var ids = heldSteps(recipe);
         var nodes = rest.steps().stream()
-                .filter(step -> ids.contains(step.id()))
+                .filter(step -> ids.contains(step.id()) && !StepId.REPAIR_DRAINED.is(step)) // its host is not the node
                 .map(PlannedStep::host)
                 .distinct()
                 .toList();
@@ -65,6 +78,6 @@ final class ClosingTime {
                 "the window " + window.orElseThrow() + (end.equals(Instant.MIN) ? " is not open" : " has closed")
                         + (nodes.isEmpty() ? "" : "; nodes that remain: " + Lists.few(nodes)),
                 "apply again in the next window");
-        return rest.with(rest.steps(), Lists.with(UnfitWorkers.in(rest), why), rest.executions());
+        return rest.with(rest.steps(), Lists.concat(UnfitWorkers.in(rest), rest.postponed(), List.of(why)), rest.executions());
     }
 }

@@ -57,11 +57,7 @@ public final class Engine implements AutoCloseable {
         var facts = facts(cluster, job.leftAlone(cluster));
         var planner = planner(cluster, job, facts);
         var plan = planner.result(connections.executions() - before);
-        var highlights = job.highlights(
-                view(cluster, facts, job.inventory()),
-                plan.steps(),
-                step -> planner.ops(step).orElseThrow(),
-                !plan.errors().isEmpty());
+        var highlights = job.highlights(planner.draft(), !plan.errors().isEmpty());
         return job.identified(
                 plan.withHighlights(
                         highlights.stream().map(facts.redactor()::clean).toList()),
@@ -110,11 +106,14 @@ public final class Engine implements AutoCloseable {
                 return new Outcome.Failed(failure, 0, given);
             }
         }
+        if (plan.isEmpty() && !plan.postponed().isEmpty()) {
+            return new Outcome.Cancelled(0, plan);
+        }
         if (plan.isEmpty() && !plan.updatesHistory()) {
             return new Outcome.Applied(0, 0);
         }
         var closing = new ClosingTime(cancellation, source::now);
-        if (!plan.isEmpty() && closing.holds()) {
+        if (!plan.isEmpty() && closing.holdsAll(plan, job.recipe())) {
             return new Outcome.Cancelled(0, closing.explained(plan, job.recipe()));
         }
         connections.tasks().begin(idle);

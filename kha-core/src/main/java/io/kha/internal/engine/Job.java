@@ -5,10 +5,10 @@ import io.kha.Failure;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Plan;
-import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reviewer;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** A recipe to plan or apply, with all that the engine must be told about it. */
 public interface Job {
@@ -38,11 +37,9 @@ public interface Job {
     /**
      * The refusals and warnings that come from a plan as a whole.
      *
-     * @param fleet the hosts without the plan's changes
-     * @param ops the operations of a planned step
      * @param refused whether the plan has an error already
      */
-    List<Problem> review(Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused);
+    List<Problem> review(Reviewer.Draft plan, boolean refused);
 
     /** How the remedy for a host that does not answer ends; it begins with making the host reachable. */
     String silentAdvice(Host host, Cluster cluster);
@@ -97,8 +94,7 @@ public interface Job {
     Plan identified(Plan plan, Fleet fleet);
 
     /** What a plan begins with. The parameters are those of {@link #review}. */
-    List<Highlight> highlights(
-            Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused);
+    List<Highlight> highlights(Reviewer.Draft plan, boolean refused);
 
     /** Refuses a plan that was made for another cluster than the hosts have now. */
     Optional<Failure> otherCluster(Plan plan, Fleet fleet);

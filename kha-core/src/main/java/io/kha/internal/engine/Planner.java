@@ -11,6 +11,7 @@ import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.step.Harmless;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepSeries;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -40,7 +41,8 @@ final class Planner {
     private final Cluster cluster;
     private final Job job;
     private final Recipe recipe;
-    private final Graph graph;
+    private Graph graph;
+    private final Postponements postponements = new Postponements();
     private final Facts facts;
     private final Survey survey;
     private final Instant now;
@@ -85,15 +87,23 @@ final class Planner {
                 survey.read(missing());
                 pass();
             }
-        } while (unfit.leaveOut(problems));
+        } while (revise() || unfit.leaveOut(problems));
         asking.forEach((node, u) -> problems.add(Problem.error(
                 where(node),
                 "the step still asks for new reads after " + ROUNDS + " rounds, the last for " + ReadName.of(u.read())
                         + " of " + u.host(),
                 "make the step announce its reads (Step.reads), and ask for the same reads each time")));
-        Deadlock.of(cluster, recipe).ifPresent(problems::add);
+        Deadlock.of(cluster, postponements.agenda().ordered(recipe)).ifPresent(problems::add);
         nameLosses();
         facts.forget(Fleet.API, forReviews); // or an apply would read them again whenever it asks the API
+    }
+
+    private boolean revise() {
+        if (!postponements.revise()) {
+            return false;
+        }
+        graph = new Graph(cluster, postponements.agenda().ordered(recipe));
+        return true;
     }
 
     private void nameLosses() throws InterruptedException {
@@ -157,6 +167,7 @@ final class Planner {
         unanswered.clear();
         problems.clear();
         asking.clear();
+        postponements.beginPass();
         problems.addAll(cluster.warnings());
         var overlay = new Overlay(facts);
         var fleet = view(overlay);
@@ -172,6 +183,7 @@ final class Planner {
             }
         }
         problems.addAll(unanswered.problems(unfit));
+        problems.addAll(postponements.warnings());
         var refused = problems.stream().anyMatch(p -> p.severity() == Problem.Severity.ERROR);
         problems.addAll(review(refused));
         problems.addAll(closed);
@@ -181,7 +193,7 @@ final class Planner {
     private List<Problem> review(boolean refused) throws InterruptedException {
         while (true) {
             try {
-                return job.review(view(null), steps, step -> ops(step).orElseThrow(), refused);
+                return job.review(draft(), refused);
             } catch (UnknownRead u) {
                 if (u.why() != UnknownRead.Why.UNASKED || !u.host().equals(Fleet.API)) {
                     throw u;
@@ -190,6 +202,10 @@ final class Planner {
                 forReviews.addAll(u.reads());
             }
         }
+    }
+
+    Reviewer.Draft draft() {
+        return new Reviewer.Draft(job.recipe(), view(null), steps, step -> ops(step).orElseThrow(), postponements.requests());
     }
 
     private void decide(Graph.Node node, FleetView fleet, Overlay overlay) {
@@ -260,6 +276,10 @@ final class Planner {
     }
 
     private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay) {
+        var gated = graph.rollingStepsOf(node.step().id());
+        if (postponements.holds(node.step().id(), decision, () -> steps.stream().anyMatch(it -> gated.contains(it.id())))) {
+            return;
+        }
         if (decision instanceof Decision.Refused r) {
             problems.add(unfit.refusal(node, Problem.error(r.where(), r.what(), r.remedy())));
         } else if (decision instanceof Decision.Change c) {
@@ -316,7 +336,7 @@ final class Planner {
                 .map(Host::name)
                 .filter(name -> steps.stream().noneMatch(step -> step.host().equals(name)))
                 .forEach(accepted::add);
-        return new PlanOrigin("", "", job.name(), unfit.leftOut())
+        return new PlanOrigin("", "", job.name(), unfit.leftOut(), postponements.agenda())
                 .on(Plan.of(cluster, steps, problems(), executions, accepted));
     }
 }

@@ -127,13 +127,14 @@ final class Runner {
                     "the step waits for another step that is not finished on every host",
                     "make every host of the cluster reachable, then plan again");
         }
-        recorder.end(failure.none() && schedule.complete());
+        var whole = schedule.complete() && plan.postponed().isEmpty();
+        recorder.end(failure.none() && whole);
         var failed = failure.explained(plan.cluster(), facts, survey);
         var remaining = schedule.remaining(plan, connections.executions() - before, changed);
         if (failed != null) {
             return new Outcome.Failed(failed, counter.changes(), remaining);
         }
-        return stopped && !schedule.complete()
+        return !whole
                 ? new Outcome.Cancelled(counter.changes(), closing.explained(remaining, job.recipe()))
                 : new Outcome.Applied(counter.changes(), connections.executions() - before);
     }

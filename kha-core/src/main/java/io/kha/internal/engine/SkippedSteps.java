@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -14,16 +15,18 @@ import java.util.stream.Collectors;
 final class SkippedSteps {
     private SkippedSteps() {}
 
-    /** Leaves out the maintenance steps that a plan does not show. */
+    /** The recipe in a plan's order, without the steps that it postpones and the maintenance steps that it does not show. */
     static Recipe onlyPlanned(Recipe recipe, Plan plan) {
         var shown = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
-        Predicate<Step> skipped = step -> step instanceof MaintenanceStep rare && !shown.contains(rare.shownAs());
+        var agenda = PlanOrigin.of(plan).agenda();
+        Predicate<Step> skipped = step -> agenda.postponed().contains(step.id())
+                || (step instanceof MaintenanceStep rare && !shown.contains(rare.shownAs()));
         var ids = recipe.placements().stream()
                 .map(Placement::step)
                 .filter(skipped)
                 .map(Step::id)
                 .collect(Collectors.toSet());
-        return Recipe.of(recipe.placements().stream()
+        return Recipe.of(agenda.ordered(recipe).placements().stream()
                 .map(p -> ids.contains(p.gate()) ? p.rolling("") : p)
                 .map(p -> skipped.test(p.step()) ? Placement.on(cluster -> List.of(), p.step()) : p)
                 .toList());

@@ -6,7 +6,6 @@ import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Plan;
-import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.internal.document.PlanOrigin;
@@ -38,7 +37,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -175,17 +173,15 @@ public record ClusterJob(
     }
 
     @Override
-    public List<Problem> review(
-            Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
-        observer.accept(fleet);
-        var own = new Review(Topic.OPERATION, plan -> warning(fleet).stream().toList());
-        return Reviews.of(new Draft(recipe, fleet, steps, ops), own, refused);
+    public List<Problem> review(Draft plan, boolean refused) {
+        observer.accept(plan.fleet());
+        var own = new Review(Topic.OPERATION, it -> warning(it.fleet()).stream().toList());
+        return Reviews.of(plan, own, refused);
     }
 
     @Override
-    public List<Highlight> highlights(
-            Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, boolean refused) {
-        return Highlights.of(new Draft(recipe, fleet, steps, ops), history().records(), refused);
+    public List<Highlight> highlights(Draft plan, boolean refused) {
+        return Highlights.of(plan, history().records(), refused);
     }
 
     /** A reset is meant for its hosts, which would otherwise keep the cluster's keys. */

@@ -1,5 +1,6 @@
 package io.kha.internal.step;
 
+import io.kha.Outcome;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.step.Fleet;
@@ -23,7 +24,12 @@ public interface Reviewer {
      * @param fleet the hosts without the plan's changes
      * @param ops the operations of a planned step
      */
-    record Draft(Recipe recipe, Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops) {}
+    record Draft(Recipe recipe, Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, Agenda.Requests requests) {
+        /** Leaves a step to a later plan, as if it had decided {@link io.kha.step.Decision#postponed}. */
+        public void postpone(String step, String what, String remedy) {
+            requests.postponed().putIfAbsent(step, Problem.warning(Outcome.Cancelled.POSTPONED, what, remedy));
+        }
+    }
 
     /** In the order in which a plan lists its problems. */
     enum Topic {

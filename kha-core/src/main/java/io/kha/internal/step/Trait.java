@@ -42,6 +42,14 @@ public enum Trait {
     SETS_VERSION,
     /** Replaces all that etcd holds. */
     REPLACES_DATA,
+    /** Repairs the cluster or makes way for a new host, so it does not wait for postponed steps. */
+    REPAIRS,
+    /** Waits for a postponed join, but not for postponed maintenance. */
+    NEEDS_NEW_NODES,
+    /** Waits for every postponed step. If it is postponed itself and sets no version, only its like wait for it. */
+    MAINTAINS,
+    /** New hosts may join before it. */
+    YIELDS_TO_JOINS,
     DRAINS_FOR_RESET,
     RESETS_HOST,
     DESTROYS_CLUSTER,

@@ -1,0 +1,86 @@
+package io.kha.internal.engine;
+
+import io.kha.Outcome;
+import io.kha.Problem;
+import io.kha.internal.step.Agenda;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** Collects the {@link Agenda} of a plan over the planner's passes. It only grows, so the passes end. */
+final class Postponements {
+    private final Map<String, Problem> granted = new HashMap<>();
+    private final Set<Agenda.Move> moved = new LinkedHashSet<>();
+
+    /** The steps that have work and wait in this pass, in their order, each with the first cause. */
+    private final Map<String, Problem> waiting = new LinkedHashMap<>();
+
+    private Agenda.Requests requests = new Agenda.Requests();
+
+    private final Map<String, Problem> decided = new HashMap<>();
+
+    void beginPass() {
+        waiting.clear();
+        decided.clear();
+        requests = new Agenda.Requests();
+    }
+
+    Agenda.Requests requests() {
+        return requests;
+    }
+
+    /**
+     * Whether a step's decision is left to a later plan. A refusal never is: it may be about what earlier steps would do.
+     *
+     * @param needed whether the step is the gate of one that is planned
+     */
+    boolean holds(String step, Decision decision, BooleanSupplier needed) {
+        Problem cause = null;
+        if (decision instanceof Decision.Refused it && it.where().equals(Outcome.Cancelled.POSTPONED)) {
+            cause = Problem.warning(it.where(), it.what(), it.remedy());
+            decided.putIfAbsent(step, cause);
+        } else if (decision instanceof Decision.Change) {
+            cause = waiting.entrySet().stream()
+                    .filter(earlier -> Agenda.follows(step, earlier.getKey()) && !needed.getAsBoolean())
+                    .map(Map.Entry::getValue)
+                    .findFirst()
+                    .orElse(granted.get(step));
+        }
+        if (cause != null) {
+            waiting.putIfAbsent(step, cause);
+        }
+        return cause != null;
+    }
+
+    /** Takes up what the last pass has asked for; false if nothing is new. Another order comes first, as it may spare a postponement. */
+    boolean revise() {
+        return grant(decided) || moved.addAll(requests.moved()) || grant(requests.postponed());
+    }
+
+    private boolean grant(Map<String, Problem> asked) {
+        int before = granted.size();
+        asked.forEach(granted::putIfAbsent);
+        return granted.size() > before;
+    }
+
+    Agenda agenda() {
+        return new Agenda(List.copyOf(waiting.keySet()), List.copyOf(moved));
+    }
+
+    /** A warning for each cause. */
+    List<Problem> warnings() {
+        return Lists.grouped(List.copyOf(waiting.entrySet()), Map.Entry::getValue).entrySet().stream()
+                .map(cause -> Problem.warning(
+                        cause.getKey().where(),
+                        cause.getValue().stream().map(Map.Entry::getKey).collect(Collectors.joining(", ", cause.getKey().what() + " (waiting: ", ")")),
+                        cause.getKey().remedy()))
+                .toList();
+    }
+}

@@ -1,0 +1,81 @@
+package io.kha.internal.step;
+
+import io.kha.Problem;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How the work of one plan differs from its recipe.
+ *
+ * @param postponed the ids of the steps that wait for a later plan
+ * @param moved the steps that come earlier
+ */
+public record Agenda(List<String> postponed, List<Move> moved) {
+    public static final Agenda AS_IN_RECIPE = new Agenda(List.of(), List.of());
+
+    /** The steps from {@code first} to {@code last} come just before the step {@code before}, and end before it begins. */
+    public record Move(String first, String last, String before) {
+        public Recipe in(Recipe recipe) {
+            var all = new ArrayList<>(recipe.placements());
+            var ids = all.stream().map(it -> it.step().id()).toList();
+            int to = ids.indexOf(before);
+            int from = ids.indexOf(first);
+            int end = ids.indexOf(last) + 1;
+            if (to < 0 || from < to || end <= from) {
+                return recipe; // a user's recipe lacks one of them
+            }
+            var earlier = all.get(to).after();
+            all.subList(from, end).replaceAll(it -> {
+                var after = new HashSet<>(it.after());
+                after.addAll(earlier);
+                ids.subList(to, from).forEach(after::remove);
+                return new Placement(it.step(), it.where(), after, it.rolling(), it.gate());
+            });
+            // A gate also serves the rolling steps that stay ahead.
+            var gates = all.stream().map(Placement::gate).toList();
+            var ahead = ids.subList(from, end).toArray(String[]::new);
+            all.subList(to, from).replaceAll(it -> gates.contains(it.step().id()) ? it : it.after(ahead));
+            Collections.rotate(all.subList(to, end), end - from);
+            return Recipe.of(all);
+        }
+    }
+
+    /** What reviews ask for. The steps then decide again, and the reviews see the result. */
+    public record Requests(Map<String, Problem> postponed, List<Move> moved) {
+        public Requests() {
+            this(new LinkedHashMap<>(), new ArrayList<>());
+        }
+    }
+
+    /** The recipe in the order of this plan. */
+    public Recipe ordered(Recipe recipe) {
+        var ordered = recipe;
+        for (var move : moved) {
+            ordered = move.in(ordered);
+        }
+        return ordered;
+    }
+
+    /** Whether a step has to wait because an earlier one is postponed. */
+    public static boolean follows(String step, String postponed) {
+        if (Trait.JOINS.isOf(step)) { // a host joins with the definition's version and endpoint
+            return Trait.SETS_VERSION.isOf(postponed)
+                    || postponed.equals(StepId.SETTINGS_ENDPOINT.id())
+                    || (Trait.JOINS.isOf(postponed) && !step.equals(StepId.KUBEADM_JOIN.id()));
+        }
+        if (step.equals(StepId.LEAVING_NODES.id())) { // a dead host needs no successor for its pods
+            return postponed.equals(StepId.LEAVING_DRAINED.id());
+        }
+        if (Trait.NEEDS_NEW_NODES.isOf(step)) {
+            return Trait.JOINS.isOf(postponed) || postponed.equals(StepId.BINARIES_NODE.id()) || Trait.NEEDS_NEW_NODES.isOf(postponed);
+        }
+        return !Trait.REPAIRS.isOf(step)
+                && (Trait.MAINTAINS.isOf(step) || !Trait.MAINTAINS.isOf(postponed) || Trait.SETS_VERSION.isOf(postponed));
+    }
+}
