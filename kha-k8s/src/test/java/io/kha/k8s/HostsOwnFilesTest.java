@@ -303,6 +303,7 @@ class HostsOwnFilesTest {
         var plan = kha.plan(next);
         assertFalse((plan.diff() + plan.toJson()).contains("hidden-"));
         stumbling(plan);
+        assertTrue(kha.plan(next).revision() > plan.revision(), "the change of the secret is in the history");
 
         host.write(KEYS, keys("one=9"));
         host.stop("kubelet.service");

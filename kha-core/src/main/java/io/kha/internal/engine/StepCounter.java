@@ -20,6 +20,7 @@ final class StepCounter {
     private final Consumer<Event> listener;
     private final Set<Graph.Node> due = new HashSet<>();
     private final Set<String> done = new HashSet<>();
+    private boolean undecided;
 
     StepCounter(Plan plan, PlanBounds bounds, Consumer<Event> listener) {
         this.plan = plan;
@@ -45,16 +46,18 @@ final class StepCounter {
                 return c.ops();
             }
         } catch (UnknownRead u) {
-            if (u.why() != UnknownRead.Why.UNASKED) {
+            if (u.why() == UnknownRead.Why.UNASKED) {
+                undecided = true;
+            } else {
                 due.add(node);
             }
         }
         return List.of();
     }
 
-    /** Whether any step of the plan was still needed at the beginning. */
+    /** Whether any step of the plan was still needed at the beginning, or has to read more before it can tell. */
     boolean isAnyDue() {
-        return !due.isEmpty();
+        return undecided || !due.isEmpty();
     }
 
     private boolean shown(Graph.Node node) {
