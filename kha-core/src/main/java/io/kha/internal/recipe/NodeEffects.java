@@ -6,6 +6,7 @@ import io.kha.PlannedStep;
 import io.kha.Version;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Repairs;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The effects on nodes that were held or out for repair. Their Nodes tell these, and the operations do not. */
 record NodeEffects(Draft plan, PlanHosts hosts) {
@@ -27,7 +29,7 @@ record NodeEffects(Draft plan, PlanHosts hosts) {
     /** Only of nodes that are behind the control plane: an edit shows the versions of the others. */
     private List<Highlight> upgrades() {
         var names = plan.steps().stream()
-                .filter(StepId.UPGRADE_KUBELET::is)
+                .filter(step -> StepId.UPGRADE_KUBELET.is(step) && runs("drain", step))
                 .map(PlannedStep::host)
                 .toList();
         if (names.isEmpty()) {
@@ -55,11 +57,14 @@ record NodeEffects(Draft plan, PlanHosts hosts) {
                 .toList();
     }
 
+    private boolean runs(String script, PlannedStep step) {
+        return !HostScript.subjects(script, plan.ops().apply(step)).isEmpty();
+    }
+
     private List<Highlight> uncordons() {
-        if (plan.steps().stream().noneMatch(StepId.REPAIR_ENDED::is)) {
-            return List.of();
-        }
-        var names = Repairs.toUncordon(plan.fleet()).stream().map(Host::name).toList();
+        var repaired = StepId.REPAIR_ENDED.isAmong(plan.steps()) ? Repairs.toUncordon(plan.fleet()) : List.<Host>of();
+        var calledOff = plan.steps().stream().filter(step -> runs("uncordon", step) && !runs("drain", step));
+        var names = Stream.concat(repaired.stream().map(Host::name), calledOff.map(PlannedStep::host)).distinct().toList();
         return names.isEmpty()
                 ? List.of()
                 : List.of(Effects.effect("uncordon", names, "uncordons " + hosts.counted(names, "node")));

@@ -3,10 +3,9 @@ package io.kha.internal.recipe;
 import io.kha.Gate;
 import io.kha.Host;
 import io.kha.Problem;
-import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reviewer.Draft;
@@ -16,7 +15,6 @@ import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a plan must not do while hosts are out for repair, and which of them it does not drain. */
@@ -49,21 +47,15 @@ record RepairReview(Draft plan, Fleet fleet) {
                     "bring back the members that do not answer, or remove a host that works from "
                             + Remedy.OUT_FOR_REPAIR.in(fleet)));
         }
-        var hosts = members.stream().collect(Collectors.toMap(Host::name, host -> host));
-        for (var planned : plan.steps()) {
-            var member = hosts.get(planned.host());
-            if (member != null
-                    && plan.recipe().placements().stream()
-                            .anyMatch(it -> it.step().id().equals(planned.id())
-                                    && it.step() instanceof Disruptive step
-                                    && step.outages(member, cluster, plan.ops().apply(planned))
-                                            .contains(Outage.ETCD_RESTART))) {
-                return Optional.of(refusal(
-                        "the step " + planned.id() + " may restart a member of etcd, which needs all other members",
-                        out));
-            }
-        }
-        return Optional.empty();
+        var down = fleet.answering(members).stream()
+                .filter(host -> !Known.orElse(() -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)), true))
+                .toList();
+        return 2 * (fleet.answering(members).size() - down.size()) > members.size()
+                ? Optional.empty()
+                : Optional.of(Problem.warning(
+                        WHERE,
+                        "etcd is not healthy on " + down + ", so it has no quorum without " + out,
+                        "keep " + out + " running until the other members are healthy"));
     }
 
     private Problem refusal(String need, List<Host> out) {

@@ -40,6 +40,7 @@ public final class Reviews {
             new Review(Topic.NEWER_KHA, plan -> History.of(plan.fleet()).warnings(Build.current())),
             new Review(Topic.FILES_TO_SEND, plan -> NeededFiles.problems(plan.fleet(), plan.steps(), plan.ops())),
             new Review(Topic.REPAIR, RepairReview::problems),
+            new Review(Topic.REPAIR, RepairFirst::review),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),

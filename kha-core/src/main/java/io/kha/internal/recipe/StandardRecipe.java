@@ -238,6 +238,7 @@ public final class StandardRecipe {
         var etcd = etcd();
         flanneld(etcd);
         var endpoint = endpoint(etcd);
+        nodeObjects(endpoint);
         var started = firstStart(etcd, endpoint);
         var changed = changesOfNodes(checked, keys, images, etcd, endpoint, started);
         var joined = newNodes(changed);
@@ -352,8 +353,6 @@ public final class StandardRecipe {
         steps.on(ServingCertificate::nodes, new ServingCertificateIssued()).after(keys.authorities());
         steps.on(KubeletExpired::nodes, new KubeletExpired()).after(keys.authorities());
         steps.on(KUBEADM_NODES, new KubeletRuns());
-        var registered = steps.on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), NODES), new NodeRegistered());
-        steps.on(Where.kubeadm(theApi), new MasterRoles()).after(registered);
         return Done.all(steps.on(Where::runtimes, new ImagesLoaded()), steps.on(Where::runtimes, new ImagesPulled(false)));
     }
 
@@ -405,6 +404,12 @@ public final class StandardRecipe {
         return new Endpoint(steps.on(MASTERS, KeepalivedRuns.keepingPeers()), proxies);
     }
 
+    /** A kubelet registers through the endpoint, which may have known only dead masters so far. */
+    private void nodeObjects(Endpoint endpoint) {
+        var registered = steps.on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), NODES), new NodeRegistered()).after(endpoint.vip());
+        steps.on(Where.kubeadm(theApi), new MasterRoles()).after(registered);
+    }
+
     /** The bridge network and kubeadm's first control plane, or all units. All apiservers have the definition's version before a kubelet starts with it. */
     private Started firstStart(Etcd etcd, Endpoint endpoint) {
         steps.on(NODES, new BridgeNetwork());
@@ -422,11 +427,11 @@ public final class StandardRecipe {
         var paced = api == null ? null : StepId.DRAINS_PACED;
         var turn = steps.inTurn(checked.mended(), keys.files(), images, etcd.writable(), endpoint.vip(), endpoint.proxies(), started.nodeUnits());
         var back = turn.on(KubeletExpired::nodes, new NodeBack()); // all at once: a stacked etcd needs the other masters
-        var repair = turn.on(RepairDrained::masters, new RepairDrained()).rolling(paced);
         var deadMembers = turn.oneAtATime(STACKED_MASTERS, new DeadMembersRemoved());
         var etcdServers = Done.all(
                 turn.oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersListed()),
                 turn.oneAtATime(Where.unlessStacked(KUBEADM_MASTERS), new EtcdServersStored()));
+        var repair = turn.on(RepairDrained::masters, new RepairDrained()).rolling(paced);
         var set = Done.all(
                 turn.oneAtATime(ServingCertificate::nodes, new KubeletServes()),
                 turn.oneAtATime(SettingNotes.on(MASTERS), new ControlPlaneSet()),
@@ -455,7 +460,7 @@ public final class StandardRecipe {
         return new Changed(settings, controlPlane, nodes, deadMembers, runtime, Done.all(upgraded, addons), rewritten);
     }
 
-    /** New hosts join, with the new version. A stacked etcd takes one new member at a time. */
+    /** New hosts join, with the new version. A stacked etcd takes one new member at a time. {@link RepairFirst} moves these steps ahead of drains. */
     private Joined newNodes(Changed changed) {
         steps.on(SettingNotes.on(NODES), new SettingsNoted()).after(changed.controlPlane());
         var members = steps.oneAtATime(STACKED_MASTERS, new StackedJoin()).after(changed.controlPlane(), changed.deadMembers());

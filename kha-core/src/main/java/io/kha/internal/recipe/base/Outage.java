@@ -37,11 +37,11 @@ public enum Outage {
     APISERVER_RESTART("the API is away while the only apiserver restarts", "choose the time of the apply"),
     /** Felt only if the other members are no quorum. */
     ETCD_RESTART(
-            "the API is away while a member of etcd restarts, because etcd has fewer than three members",
+            "the API is away while a member of etcd restarts, because the others are too few for a quorum",
             "choose the time of the apply"),
     /** Felt only if the other members are no quorum. */
     ETCD_DEFRAGMENTED(
-            "the API waits while a member of etcd is defragmented, because etcd has fewer than three members",
+            "the API waits while a member of etcd is defragmented, because the others are too few for a quorum",
             "choose the time of the apply");
 
     private final String what;

@@ -221,7 +221,7 @@ public record StaticPods(Cluster cluster) implements Components {
     @Override
     public List<Op> upgradeNode(Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
-        if (!Roles.isMaster(seen)) {
+        if (!Roles.isMaster(seen) && hasOtherKubelet(seen, fleet)) {
             ops.addAll(withoutLostFlags(seen, fleet));
             ops.addAll(upgrade(seen.host(), cluster, false, Map.of()));
         }
@@ -233,9 +233,6 @@ public record StaticPods(Cluster cluster) implements Components {
 
     /** Only the kubeadm of the release in which the kubelet loses one of kubeadm's flags removes it (kubernetes#135807). A worker may skip that release. */
     private List<Op> withoutLostFlags(Seen seen, Fleet fleet) {
-        if (!hasOtherKubelet(seen, fleet)) {
-            return List.of();
-        }
         var path = "/var/lib/kubelet/kubeadm-flags.env";
         var lost =
                 new AcceptedSettings(Release.of(cluster).previous().version()).removedFlags(Kubeadm.Component.KUBELET);

@@ -4,8 +4,8 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.FixedReadsStep;
@@ -47,9 +47,9 @@ public final class AbsentProxiesNoted extends FixedReadsStep {
             if (Collections.disjoint(known, masters)) {
                 return Decision.refused(
                         node.name(),
-                        "the host does not answer, and its proxy knows only the masters " + String.join(", ", known)
+                        Repairs.absence(List.of(node), cluster) + ", and its proxy knows only the masters " + String.join(", ", known)
                                 + ", of which none stays",
-                        "make the host reachable, or name it in " + Remedy.LEAVING.in(fleet));
+                        Repairs.wayBack(List.of(node), cluster));
             }
             if (!known.equals(masters)) {
                 note.append(node.name() + " " + String.join(" ", known) + "\n");

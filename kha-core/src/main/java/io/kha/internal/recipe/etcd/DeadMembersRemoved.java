@@ -1,11 +1,15 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.Host;
+import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -15,12 +19,14 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import io.kha.transport.RunState;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Removes dead members from a stacked etcd, because kubeadm neither joins nor upgrades a master beside them: leaving hosts whose member does not serve,
- * and the former selves of masters that were installed anew or whose join failed. The first member that stays does it.
+ * and the former selves of masters that were installed anew, also at another address, or whose join failed. The first member that stays does it.
  */
 public final class DeadMembersRemoved extends NamedStep implements MaintenanceStep {
     private static final Read.Run JOIN = new Read.Run(Names.JOIN_RUN);
@@ -66,14 +72,23 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
         if (!bare.isEmpty() && refusal.isPresent()) {
             return refusal.get();
         }
-        var dead = gone.stream().filter(host -> list.mayHave(host, cluster)).toList();
+        var dead = new LinkedHashMap<String, Host>();
+        gone.stream().filter(host -> list.mayHave(host, cluster)).forEach(host -> dead.put(EtcdMembership.peer(host, cluster), host));
+        for (var master : bare) {
+            var former = list.otherUrls().get(master.name());
+            if (former != null && ReadyWorkloads.isReady(Repairs.node(master, fleet))) {
+                return Decision.refused(
+                        master.name(),
+                        "the host at " + master.address() + " is bare, but a master of that name is Ready, with its etcd member at " + former,
+                        "correct the address; or switch the former host off, and plan again after a minute");
+            }
+            Optional.ofNullable(former).ifPresent(url -> dead.putIfAbsent(url, master));
+        }
 
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         return Decision.of(
-                "the members of " + dead + " are dead",
-                dead.stream()
-                        .flatMap(
-                                host -> Stream.of(etcdctl.awaitHealthy(voters), etcdctl.change("remove", host, voters)))
+                "the members of " + dead.values() + " are dead",
+                dead.keySet().stream().flatMap(peer -> Stream.of(etcdctl.awaitHealthy(voters), etcdctl.change("remove", peer, voters)))
                         .toList());
     }
 

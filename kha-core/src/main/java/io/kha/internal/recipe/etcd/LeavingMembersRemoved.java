@@ -3,7 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
-import io.kha.internal.remedy.Remedy;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -45,10 +45,10 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
             return Decision.satisfied();
         }
         if (staying.size() < cluster.etcdMembers().size()) {
+            var away = cluster.etcdMembers().stream().filter(host -> !staying.contains(host)).toList();
             return Decision.refused(
                     "etcd",
-                    "a member is to be removed while members that stay do not answer",
-                    "make these members reachable, or name dead ones in " + Remedy.LEAVING.in(fleet));
+                    "a member is to be removed, but " + Repairs.absence(away, cluster), Repairs.wayBack(away, cluster));
         }
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var ops = new ArrayList<Op>();

@@ -85,6 +85,14 @@ public record EtcdMembership(
         return !known || peers.containsKey(peer(host, cluster));
     }
 
+    /** A peer URL of each member that votes. */
+    public List<String> voters() {
+        return Lists.grouped(peers.keySet().stream().sorted().toList(), url -> peers.getOrDefault(url, "")).entrySet().stream()
+                .filter(member -> !learners.contains(new BigInteger(member.getKey(), 16).toString()))
+                .map(member -> member.getValue().get(0))
+                .toList();
+    }
+
     /** The strangers that are not leaving. */
     public Collection<String> forgotten(Cluster cluster) {
         var left = new TreeMap<>(strangers);

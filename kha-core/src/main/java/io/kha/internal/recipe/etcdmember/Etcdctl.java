@@ -117,6 +117,14 @@ public record Etcdctl(Cluster cluster, List<String> program) {
         return members.stream().map(m -> url(m.address(), cluster)).collect(Collectors.joining(","));
     }
 
+    /** The peer URLs of the members that these operations remove. */
+    public static List<String> removed(List<Op> ops) {
+        return Lists.only(Op.Exec.class, ops).stream()
+                .filter(exec -> HostScript.subjects("etcd-member", List.of(exec)).contains("remove"))
+                .map(exec -> exec.argv().get(exec.argv().size() - 1))
+                .toList();
+    }
+
     public Op awaitHealthy(List<Host> members) {
         return new Op.Await(
                 "etcd is healthy on " + members.stream().map(Host::name).collect(Collectors.joining(", ")),
@@ -132,7 +140,12 @@ public record Etcdctl(Cluster cluster, List<String> program) {
      * @param voters the members that are asked
      */
     public Op change(String verb, Host member, List<Host> voters) {
-        return HostScript.of("etcd-member", verb, EtcdMembership.peer(member, cluster))
+        return change(verb, EtcdMembership.peer(member, cluster), voters);
+    }
+
+    /** The same for the member with this peer URL. */
+    public Op change(String verb, String peer, List<Host> voters) {
+        return HostScript.of("etcd-member", verb, peer)
                 .defining("etcdctl", command(endpoints(voters)))
                 .attached(Duration.ofMinutes(10), Map.of());
     }

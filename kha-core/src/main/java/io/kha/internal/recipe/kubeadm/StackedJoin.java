@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.kubeadm;
 
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -30,14 +30,14 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         if (Roles.isMaster(seen)) {
-            return KubeadmJoin.cleanUp(seen); // here, because a saved plan shows it for this step
+            return KubeadmJoin.cleanUp(seen); // here, because the plan shows the whole join for this step
         }
         return ControlPlane.allAnswer(fleet)
                 ? join.decide(seen, fleet)
                 : Decision.refused(
                         "etcd",
-                        "a member is to be added while others do not answer",
-                        "make these members reachable, or name dead ones in " + Remedy.LEAVING.in(fleet));
+                        "a member is to be added, but " + Repairs.absence(ControlPlane.away(fleet), fleet.cluster()),
+ Repairs.wayBack(ControlPlane.away(fleet), fleet.cluster()));
     }
 
     @Override

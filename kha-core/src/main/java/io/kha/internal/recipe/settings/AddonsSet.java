@@ -4,15 +4,16 @@ import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.adoption.AddonEdits;
 import io.kha.internal.logs.Awaiting;
+import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
@@ -87,11 +88,9 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
     private static Optional<Decision> silentNode(Fleet fleet) {
         return Where.nodes(fleet.cluster()).stream()
                 .filter(node -> fleet.cluster().serviceProxy().isKubeProxy() && !fleet.answers(node))
+                .filter(node -> !fleet.cluster().outForRepair().contains(node) || !ReadyWorkloads.isReady(Repairs.node(node, fleet)))
                 .findFirst()
-                .map(node -> Decision.refused(
-                        node.name(),
-                        "the restart of kube-proxy would stop at this node, which does not answer",
-                        "make the host reachable, or name it in " + Remedy.LEAVING.in(fleet)));
+                .map(node -> Repairs.postponement("the restart of kube-proxy needs all nodes", List.of(node), fleet.cluster()));
     }
 
     @Override

@@ -86,8 +86,14 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
                 && !cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(KubeletServing.FLAG);
     }
 
-    private static List<SettingGroup> programs(List<SettingGroup> due) {
-        return due.stream()
+    /** Whether an upgrade has yet to reach this master. kubeadm writes its manifests with the new version, which the apiserver must get first. */
+    private static boolean isBehind(Seen seen, Fleet fleet) {
+        return !Pending.upgradableMasters(fleet.cluster()).isEmpty()
+                && Pending.manifestVersion(PlannedFleet.advisory(fleet).seen(seen.host()), fleet.cluster()).isPresent();
+    }
+
+    private static List<SettingGroup> programs(List<SettingGroup> due, Seen seen, Fleet fleet) {
+        return (isBehind(seen, fleet) ? Lists.with(due, SettingGroup.APISERVER) : due).stream()
                 .map(group -> group == SettingGroup.CERTIFICATE_NAMES ? SettingGroup.APISERVER : group)
                 .distinct()
                 .sorted()
@@ -164,7 +170,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
                     .with(List.of(fleet.cluster().runtime().toString()))
                     .detached(Duration.ofMinutes(30), Map.of()));
         }
-        for (var program : programs(due)) {
+        for (var program : programs(due, seen, fleet)) {
             var flags = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.valueOf(program.name()));
             if (!flags.isEmpty()
                     && due.contains(program)
@@ -175,7 +181,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
         if (beginsToCheck(seen, fleet) && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {
             ops.addAll(KubeletsKnown.awaitServing(fleet));
         }
-        if (programs(due).contains(SettingGroup.APISERVER)) {
+        if (programs(due, seen, fleet).contains(SettingGroup.APISERVER)) {
             ops.addAll(Components.awaitOthers(seen, fleet));
         }
         return ops;
@@ -184,6 +190,9 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
     @Override
     List<Op> work(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
+        if (isBehind(seen, fleet)) {
+            ops.add(Pending.UPGRADE.begin()); // the manifests may no longer show that kubeadm's upgrade is due
+        }
         if (due.contains(SettingGroup.CERTIFICATE_NAMES)) {
             // Nodes use the former endpoint until their turn.
             var names = Stream.concat(
@@ -192,9 +201,9 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
             ops.add(script("set-names", seen, fleet.cluster().with(c -> c.kubeadm(k -> k.certSans(names))))
                     .attached(Duration.ofMinutes(3), Map.of()));
         }
-        var programs = programs(due).stream().map(program -> "kube-" + program).toList();
+        var programs = programs(due, seen, fleet).stream().map(program -> "kube-" + program).toList();
         // kubeadm-config has to agree with the manifest of an apiserver that is left alone.
-        Predicate<String> running = programs(due).contains(SettingGroup.APISERVER)
+        Predicate<String> running = programs(due, seen, fleet).contains(SettingGroup.APISERVER)
                 ? flag -> true
                 : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
         var script = AddonScripts.of(script("set-control-plane", seen, fleet.cluster(), running));

@@ -4,9 +4,11 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
@@ -133,14 +135,16 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                             + String.join(", ", lasting),
                     "keep these flags and fields as they were");
         }
-        if (!ControlPlane.allAnswer(fleet)) {
-            return ControlPlane.needsAll(fleet, "a change of settings");
-        }
-        if (Pending.upgrade(fleet)) {
+        var now = PlannedFleet.advisory(fleet);
+        if (Pending.upgrade(now) && !Pending.hasBegun(now)) { // once it has begun, a setting may be what lets it end
             return Decision.refused(
                     "kubernetes",
                     "the definition has another version together with " + reason,
-                    "apply the settings and the version one after the other");
+                    "apply the settings and the version one after the other" + VersionSkew.running(now).map(running -> ", first with " + Remedy.SET_VERSION.in(fleet, running)).orElse(""));
+        }
+        // A kubelet's flags are in none of the ConfigMaps that the masters share.
+        if (!ControlPlane.allAnswer(fleet) && !due.equals(List.of(SettingGroup.KUBELET_FLAGS))) {
+            return refusal(due, seen, fleet).orElseGet(() -> ControlPlane.needsAll(fleet, "a change of settings"));
         }
         return refusal(due, seen, fleet)
                 .orElseGet(() -> Decision.change(

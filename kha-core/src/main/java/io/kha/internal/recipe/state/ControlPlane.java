@@ -3,11 +3,11 @@ package io.kha.internal.recipe.state;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.remedy.Remedy;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import io.kha.transport.RunState;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds the masters that have a control plane, and the master that makes the first. */
@@ -48,15 +48,12 @@ public final class ControlPlane {
                 .or(() -> answering.stream().findFirst());
     }
 
-    /** The refusal of work that would leave a master behind. */
+    public static List<Host> away(Fleet fleet) {
+        return fleet.cluster().masters().stream().filter(master -> !fleet.answers(master)).toList();
+    }
+
+    /** Postpones work that would leave a master behind. */
     public static Decision needsAll(Fleet fleet, String work) {
-        var out = Repairs.among(fleet.cluster().masters(), fleet.cluster());
-        if (!out.isEmpty()) {
-            return Repairs.refusal(work + " needs all masters", out, fleet.cluster());
-        }
-        return Decision.refused(
-                "control plane",
-                work + " needs all masters, and some do not answer",
-                "make these masters reachable, or name dead ones in " + Remedy.LEAVING.in(fleet));
+        return Repairs.postponement(work + " needs all masters", away(fleet), fleet.cluster());
     }
 }

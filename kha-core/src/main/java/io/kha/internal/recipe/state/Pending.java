@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
@@ -110,6 +111,13 @@ public final class Pending {
                 : Pending.upgradableMasters(fleet.cluster());
         return fleet.answering(masters).stream().anyMatch(m -> Pending.runningVersion(fleet.seen(m), fleet.cluster())
                 .isPresent());
+    }
+
+    /** Whether an apiserver of kubeadm has the definition's version, so that a minor upgrade cannot be taken back by an edit. */
+    public static boolean hasBegun(Fleet fleet) {
+        return Apiservers.existing(fleet).stream()
+                .flatMap(master -> Matches.of(IMAGE_VERSION, fleet.seen(master).text(Apiservers.MANIFEST.path())))
+                .anyMatch(fleet.cluster().kubernetes().toString()::equals);
     }
 
     public static List<Read.File> documents(Seen seen) {

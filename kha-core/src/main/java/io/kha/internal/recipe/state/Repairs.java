@@ -28,10 +28,26 @@ public final class Repairs {
     public static Decision.Refused refusal(String need, List<Host> out, Cluster cluster) {
         return new Decision.Refused(
                 "outForRepair",
-                need + ", but " + Lists.few(out.stream().map(Host::name).toList()) + (out.size() == 1 ? " is" : " are")
-                        + " out for repair",
-                "first end the repair: remove the host from " + Remedy.OUT_FOR_REPAIR.in(cluster)
-                        + ", and if it will not come back, move it to " + Remedy.LEAVING.in(cluster));
+                need + ", but " + absence(out, cluster), wayBack(out, cluster));
+    }
+
+    /** Postpones work that cannot do without these hosts. */
+    public static Decision postponement(String need, List<Host> away, Cluster cluster) {
+        return Decision.postponed(need + ", but " + absence(away, cluster), wayBack(away, cluster));
+    }
+
+    /** Says why kha cannot reach these hosts. */
+    public static String absence(List<Host> away, Cluster cluster) {
+        return Lists.few(away.stream()
+                .map(host -> host + (cluster.outForRepair().contains(host) ? " is out for repair" : " does not answer"))
+                .toList());
+    }
+
+    /** The remedy for hosts that are out for repair, or do not answer. */
+    public static String wayBack(List<Host> away, Cluster cluster) {
+        var back = away.stream().map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH).in(cluster, host.name()));
+        return Lists.few(back.toList()) + "; if that cannot be done, move " + Lists.few(away.stream().map(Host::name).toList()) + " to " + Remedy.LEAVING.in(cluster)
+                + (away.stream().anyMatch(cluster.masters()::contains) ? " and " + Remedy.ADD_MASTER.in(cluster) : "");
     }
 
     /** A host's Node as it is now; a missing node if it has none. */

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.VersionSkew;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
@@ -58,7 +59,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
-        return Set.of(Outage.APISERVER_RESTART);
+        return cluster.etcd().isStacked() ? Set.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART) : Set.of(Outage.APISERVER_RESTART);
     }
 
     @Override
@@ -83,7 +84,10 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        var first = ControlPlane.existing(fleet).equals(Optional.of(seen.host()));
+        var first = Apiservers.existing(fleet).stream()
+                .takeWhile(master -> !master.equals(seen.host()))
+                // A master that has joined since has the version already, and has not run `kubeadm upgrade apply`.
+                .noneMatch(master -> fleet.seen(master).get(AddonsUpgraded.DUE.read()).exists());
         var changed = new ArrayList<Read<?>>(Pending.MANIFESTS);
         changed.addAll(KubeadmRenewed.CHANGED);
         changed.addAll(AddonScripts.CHANGED); // older releases write them anew

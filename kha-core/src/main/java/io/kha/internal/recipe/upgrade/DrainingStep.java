@@ -24,9 +24,9 @@ import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.EvictingStep;
-import io.kha.internal.step.GateCall;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reboot;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -102,7 +102,8 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
         var cluster = fleet.cluster();
         var ops = new ArrayList<>(work(seen, fleet));
         if (Roles.isNode(seen)) {
-            ops.add(0, drain(host, cluster));
+            // Without a reason the work is called off, or has got past the drain. Then the node only has to come back.
+            reason(seen, fleet).ifPresent(any -> ops.add(0, drain(host, cluster)));
             if (cluster.binaries().isEmpty()) {
                 ops.add(KubeletRuns.STAYS_UP);
             }
@@ -158,7 +159,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
 
     @Override
     public final List<Loss> losses(Seen seen, Fleet fleet) {
-        var back = !openGates(seen, fleet).isEmpty() && due(seen, fleet).isEmpty();
+        var back = (hasBegun(seen) || !openGates(seen, fleet).isEmpty()) && reason(seen, fleet).isEmpty();
         return Roles.isNode(seen) && !back ? new Workloads(fleet).evicted(id(), seen.host()) : List.of();
     }
 
@@ -180,16 +181,19 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         var outages = EnumSet.noneOf(Outage.class);
-        if (GateCall.isBack(ops)) {
+        boolean drains = !HostScript.subjects("drain", ops).isEmpty();
+        boolean restarts = ops.stream().anyMatch(op -> op instanceof Op.Unit || (op instanceof Op.Exec exec && HostScript.effect(exec).isPresent()));
+        if (!restarts) {
             return outages;
         }
         if (cluster.masters().contains(host)) {
             outages.add(Outage.APISERVER_RESTART);
         }
-        if (Where.takingPods(cluster).contains(host) || cluster.workers().isEmpty()) {
+        if (drains && (Where.takingPods(cluster).contains(host) || cluster.workers().isEmpty())) {
             outages.add(Outage.EVICTION);
         }
-        if (cluster.etcdMembers().contains(host)) {
+        boolean inContainer = cluster.etcd().isStacked() || cluster.etcd().containers(cluster.runtime());
+        if (cluster.etcdMembers().contains(host) && (inContainer || !HostScript.subjects(Reboot.SCRIPT, ops).isEmpty())) {
             outages.add(Outage.ETCD_RESTART);
         }
         return outages;

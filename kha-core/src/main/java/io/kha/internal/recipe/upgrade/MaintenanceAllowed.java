@@ -3,13 +3,15 @@ package io.kha.internal.recipe.upgrade;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.model.Draft;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.PlannedDrains;
 import io.kha.internal.recipe.workloads.Webhooks;
@@ -18,6 +20,7 @@ import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -74,12 +77,26 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
     public Review review() {
         return new Review(
                 Topic.DISRUPTION,
-                plan -> Lists.concat(DrainGates.missingNamespaces(plan), PlannedDrains.forecast(plan)));
+                plan -> Lists.concat(DrainGates.missingNamespaces(plan), forecast(plan)));
+    }
+
+    /** A drain that cannot end refuses a plan. If the plan also repairs the cluster, only the drains wait. */
+    private List<Problem> forecast(Draft plan) {
+        var problems = PlannedDrains.forecast(plan);
+        var planned = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
+        if (planned.stream().anyMatch(Trait.JOINS::isOf)
+                || Stream.of(StepId.STACKED_DEAD_MEMBERS, StepId.KUBEADM_RENEWED).map(StepId::id).anyMatch(planned::contains)) {
+            problems.stream()
+                    .filter(problem -> problem.severity() == Problem.Severity.ERROR)
+                    .findFirst()
+                    .ifPresent(error -> steps.forEach(drain -> plan.postpone(drain.id(), error.where() + ": " + error.what(), error.remedy())));
+        }
+        return problems;
     }
 
     private static Optional<Decision> masterLeftBehind(Fleet fleet, String work) {
-        if (!Repairs.among(fleet.cluster().masters(), fleet.cluster()).isEmpty()) {
-            return Optional.of(ControlPlane.needsAll(fleet, work));
+        if (!ControlPlane.allAnswer(fleet)) {
+            return Optional.empty(); // the work is postponed
         }
 
         var known = Stream.concat(Apiservers.existing(fleet).stream(), Leaving.deadNodes(fleet))
@@ -95,12 +112,9 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
 
     private static Decision staysBehind(String name, Fleet fleet, String work) {
         var cluster = fleet.cluster();
-        if (cluster.masters().stream().anyMatch(host -> host.name().equals(name) && !fleet.answers(host))) {
-            return ControlPlane.needsAll(fleet, work);
-        }
         var remedy = cluster.leaving().stream().anyMatch(host -> host.name().equals(name))
                 ? "a master that answers cannot leave during " + work
-                        + ": keep it among the masters until that is finished. If it has not begun, you can also let the master leave first, in an apply that changes nothing else"
+                        + ": keep it among the masters until that is finished, or switch it off for good. If it has not begun, you can also let the master leave first, in an apply that changes nothing else"
                 : "add all masters to the definition. If this one is to go, apply the definition with it in "
                         + Remedy.LEAVING.in(fleet) + " first; a dead master can leave in the same apply";
         return Decision.refused(name, work + " needs all masters, and this master would stay behind", remedy);

@@ -33,12 +33,9 @@ public final class RollingHostUpdate extends DrainingStep {
         if (!members.contains(seen.host()) || reason(seen, fleet).isEmpty()) {
             return super.decide(seen, fleet);
         }
-        return fleet.answering(members).size() < members.size()
-                ? Decision.refused(
-                        "etcd",
-                        "an update may reboot members, and some members do not answer",
-                        "make these members reachable, or replace them before the update")
-                : EtcdMember.of(seen.host(), fleet).strangers(seen).orElseGet(() -> super.decide(seen, fleet));
+        // The plan itself counts the members that are absent or leaving.
+        var member = EtcdMember.of(seen.host(), fleet);
+        return member.membership(seen).forgotten(fleet.cluster()).isEmpty() ? super.decide(seen, fleet) : member.strangers(seen).orElseThrow();
     }
 
     @Override

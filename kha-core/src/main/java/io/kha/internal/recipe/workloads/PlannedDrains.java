@@ -128,8 +128,10 @@ public record PlannedDrains(
         if (joins || Trait.OPENS_NODES.isAmong(plan.steps())) {
             cluster.leaving().forEach(host -> changedFirst.add(host.name()));
         }
-        if (joins && cluster.binaries().isPresent()) { // kubeadm joins new nodes after the others are back
-            changedFirst.addAll(names);
+        if (joins) { // new nodes from binaries start before all drains
+            plan.steps().stream()
+                    .dropWhile(step -> cluster.binaries().isEmpty() && !Trait.JOINS.isOf(step.id()))
+                    .forEach(step -> changedFirst.addAll(HostScript.subjects("drain", plan.ops().apply(step))));
         }
         return new PlannedDrains(returning, going, changedFirst, !hosts.keySet().containsAll(names), resumes);
     }

@@ -1,0 +1,108 @@
+package io.kha.internal.recipe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.Version;
+import io.kha.internal.nodes.KubeletSkew;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.node.VersionSkew;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Agenda;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
+import io.kha.internal.util.YamlTrees;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Lets hosts join before maintenance, as far as kubeadm's version skew allows, and postpones restarts for which etcd has no spare member. */
+record RepairFirst(Draft plan, Fleet fleet) {
+    private static final Read.Api KUBEADM = new Read.Api("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
+
+    static List<Problem> review(Draft plan) {
+        // A restore stops the API anyway, and a rotation cannot leave a member out.
+        if (!Trait.JUDGES_HOSTS.isIn(plan.recipe()) || Trait.ENDS_RESTORE.isIn(plan.recipe()) || Availability.apiservers(plan.fleet()).isEmpty()) {
+            return List.of();
+        }
+        var it = new RepairFirst(plan, plan.fleet());
+        it.joinBeforeDrains();
+        Availability.of(plan).stream()
+                .filter(disruption -> disruption.outage() == Outage.ETCD_RESTART)
+                .forEach(it::spareQuorum);
+        return it.olderThanStored().stream().toList();
+    }
+
+    private void joinBeforeDrains() {
+        var ids = plan.recipe().placements().stream().map(it -> it.step().id()).toList();
+        var planned = plan.steps().stream().map(PlannedStep::id).distinct().toList();
+        var ahead = planned.stream()
+                .filter(id -> ids.contains(id) && ids.indexOf(id) < ids.indexOf(StepId.SETTINGS_NOTED.id()))
+                .toList();
+        int at = ahead.size();
+        while (at > 0 && Trait.YIELDS_TO_JOINS.isOf(ahead.get(at - 1))) {
+            at--;
+        }
+        if (at < ahead.size() && planned.stream().skip(planned.indexOf(ahead.get(at))).anyMatch(Trait.JOINS::isOf)) {
+            plan.requests().moved().add(new Agenda.Move(StepId.SETTINGS_NOTED.id(), StepId.KUBEADM_JOIN.id(), ahead.get(at)));
+        }
+    }
+
+    private void spareQuorum(Availability.Disruption restart) {
+        var members = fleet.cluster().etcdMembers();
+        var away = members.stream().filter(member -> !fleet.answers(member)).toList();
+        boolean betterLater = restart.alive() < restart.voters() || (restart.voters() == 2 && members.size() > 2);
+        if (!away.isEmpty()) {
+            plan.postpone(restart.step(), "a restart of an etcd member needs all other members, but " + Repairs.absence(away, fleet.cluster()), Repairs.wayBack(away, fleet.cluster()));
+        } else if (restart.stopsApi() && betterLater) {
+            if (restart.step().equals(StepId.UPGRADE_CONTROL_PLANE.id()) && StepId.KUBEADM_JOIN_STACKED.isAmong(plan.steps())) {
+                joinBeforeUpgrade();
+            } else if (Stream.of(StepId.KUBEADM_JOIN_STACKED, StepId.STACKED_DEAD_MEMBERS, StepId.ETCD_JOINED, StepId.LEAVING_ETCD).anyMatch(step -> step.isAmong(plan.steps()))) {
+                plan.postpone(restart.step(), "a restart of an etcd member would stop the API until this plan has changed the members", "then apply " + Remedy.NEW_PLAN.in(fleet));
+            }
+        }
+    }
+
+    /** A master joins with the version in kubeadm's ConfigMap. If the definition can have neither that one nor go back, the plan tells of the outage. */
+    private void joinBeforeUpgrade() {
+        var upgrade = StepId.UPGRADE_CONTROL_PLANE.id();
+        storedVersion().ifPresent(stored -> {
+            if (stored.equals(fleet.cluster().kubernetes())) {
+                plan.requests().moved().add(new Agenda.Move(StepId.SETTINGS_NOTED.id(), StepId.KUBEADM_KUBECTL_USERS.id(), upgrade));
+            } else if (!Pending.hasBegun(fleet) && VersionSkew.running(fleet).equals(Optional.of(stored))) {
+                plan.postpone(
+                        upgrade,
+                        "the upgrade would stop the API while etcd has only two members, and before the upgrade a master can join only with Kubernetes " + stored,
+                        "apply the definition with " + Remedy.SET_VERSION.in(fleet, stored) + " first, and upgrade afterwards");
+            }
+        });
+    }
+
+    /** Only the ConfigMap tells of an upgrade if the one upgraded master is dead. */
+    private Optional<Problem> olderThanStored() {
+        return plan.steps().stream().anyMatch(step -> Trait.JOINS.isOf(step.id())) && !Pending.upgradableMasters(fleet.cluster()).isEmpty()
+                ? storedVersion()
+                        .filter(stored -> stored.minor() > fleet.cluster().kubernetes().minor())
+                        .map(stored -> Problem.error(
+                                "kubernetes",
+                                "an upgrade to " + stored + " has begun, so no host can join with " + fleet.cluster().kubernetes(),
+                                "finish the upgrade with " + Remedy.SET_VERSION.in(fleet, stored) + "; or roll it back with " + Remedy.RESTORE.in(fleet)))
+                : Optional.empty();
+    }
+
+    private Optional<Version> storedVersion() {
+        boolean asked = fleet.answers(Fleet.API)
+                && plan.recipe().placements().stream().anyMatch(it -> it.where().apply(fleet.cluster()).contains(Fleet.API));
+        return Known.asked(() -> asked ? ApiLists.object(fleet, KUBEADM) : Optional.<JsonNode>empty())
+                .flatMap(map -> map)
+                .flatMap(map -> YamlTrees.ifReadable(map.at("/data/ClusterConfiguration").asText()).stream().findFirst())
+                .flatMap(config -> KubeletSkew.version(config.path("kubernetesVersion").asText()));
+    }
+}

@@ -1,0 +1,210 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cancellation;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.Kubeadm;
+import io.kha.MaintenanceWindow;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.Pool;
+import io.kha.testing.Fault;
+import io.kha.testing.SimulatedFleet;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Maintenance meets a second event: repair goes first, and what cannot be done is postponed. */
+class RepairFirstTest {
+    private static final Cluster OLD = Cluster.of("prod", c -> {
+        InitLayout.set(c);
+        c.kubernetes("1.36.4").masters(hosts("m1 m2 m3")).workers(hosts("w1 w2"));
+    });
+    private static final Cluster NEW = OLD.with(c -> c.kubernetes("1.37.2"));
+
+    private final SimulatedFleet fleet = Built.fleet(OLD, List.of(hosts("m1 m2 m3 m4 w1 w2 w3")));
+    private final Kha kha = Built.kha(fleet);
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    private static Host[] hosts(String names) {
+        return Stream.of(names.split(" ", -1))
+                .map(name -> Host.of(name, name.replace("m", "10.0.0.1").replace("w", "10.0.0.2")))
+                .toArray(Host[]::new);
+    }
+
+    private static Cluster replaced(Cluster cluster, String dead, String masters) {
+        return cluster.with(c -> c.masters(hosts(masters)).leaving(List.of(hosts(dead))));
+    }
+
+    private static Cluster grown(Cluster cluster) {
+        return cluster.with(c -> c.workers(hosts("w1 w2 w3")));
+    }
+
+    private static Cluster flagged(Cluster cluster) {
+        return cluster.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, Map.of("v", "2"))));
+    }
+
+    private void failsAt(Cluster wanted, String host, String words) {
+        fleet.failAlways(at -> at.host().equals(host) && at.op() != null && at.op().describe().contains(words), Fault.exit(1, "stopped here"));
+        says(kha.apply(kha.plan(wanted)), "stopped here");
+        fleet.clearFailures();
+        fleet.forget();
+    }
+
+    private void dies(String host) {
+        fleet.crash(fleet.host(host));
+        fleet.advance(Duration.ofMinutes(1));
+    }
+
+    private static void says(Object said, String... words) {
+        Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), said::toString));
+    }
+
+    private List<String> ran(String pattern) {
+        return fleet.log().stream().map(Object::toString).filter(Pattern.compile(pattern).asPredicate()).toList();
+    }
+
+    private String node(String name) {
+        return fleet.ask("GET", "/api/v1/nodes/" + name, "", "").body();
+    }
+
+    private void postpones(Plan plan, String... words) {
+        assertEquals(List.of(), plan.errors());
+        says(plan.postponed(), words);
+        var outcome = kha.apply(Plan.read(plan.cluster(), plan.toJson()));
+        var stopped = assertInstanceOf(Outcome.Cancelled.class, outcome, outcome::toString);
+        assertEquals(plan.postponed().get(0), stopped.reason().orElseThrow());
+        assertInstanceOf(Outcome.Cancelled.class, kha.apply(stopped.remaining()));
+    }
+
+    private void joinsFirst(Cluster wanted) {
+        assertFalse(kha.plan(wanted).summary().contains("the API is away"));
+        kha.apply(kha.plan(wanted)).orThrow();
+        says(ran("kubeadm (join|upgrade)|script drain").get(0), "m4", "join");
+        var again = kha.plan(wanted);
+        assertTrue(again.isUpToDate(), again::diff);
+    }
+
+    @Test
+    void aMasterThatReplacesOneInAnUpgradeJoinsBeforeAnyRestart() {
+        failsAt(NEW, "m2", "kubeadm upgrade");
+        dies("m2");
+        says(kha.plan(replaced(NEW, "m2", "m1 m3")).summary(), "Effects:  the API is away");
+        joinsFirst(grown(replaced(NEW, "m2", "m4 m1 m3")));
+        assertEquals(List.of("m4", "m3", "w3", "m1"), ran("kubeadm (join|upgrade)|script drain").stream().limit(4).map(line -> line.substring(0, 2)).toList());
+    }
+
+    @Test
+    void beforeTheFirstMasterIsUpgradedItsSuccessorJoinsWithTheOldVersion() {
+        failsAt(NEW, "m1", "kubeadm upgrade");
+        dies("m1");
+        postpones(kha.plan(replaced(NEW, "m1", "m2 m3 m4")), "upgrade/control-plane", ".kubernetes(\"1.36.4\")");
+        joinsFirst(replaced(OLD, "m1", "m2 m3 m4"));
+    }
+
+    @Test
+    void anUpgradeOutlivesTheOnlyUpgradedMaster() {
+        failsAt(NEW, "m2", "kubeadm upgrade");
+        dies("m1");
+        says(kha.plan(replaced(OLD, "m1", "m2 m3 m4")).errors(), "an upgrade to 1.37.2 has begun");
+        joinsFirst(replaced(NEW, "m1", "m4 m2 m3"));
+    }
+
+    @Test
+    void aHostUpdateWaitsForADeadMaster_whoseSuccessorJoinsFirst() {
+        var updated = OLD.with(c -> c.maintenance(m -> m.hostUpdate("next")));
+        failsAt(updated, "m1", "reboot-if-needed");
+        dies("m1");
+        postpones(kha.plan(updated, "m1"), "upgrade/host", "m1 does not answer");
+        assertFalse(kha.plan(updated, "m1").isUpToDate());
+        joinsFirst(replaced(updated, "m1", "m2 m3 m4"));
+    }
+
+    @Test
+    void kubeletsWaitForAnAbsentMaster_andAWorkerJoinsMeanwhile() {
+        failsAt(NEW, "m1", "script drain");
+        dies("m1");
+        postpones(kha.plan(grown(NEW), "m1"), "upgrade/kubelet");
+        assertEquals(List.of(), ran("script (drain|restart-master)"));
+        says(node("w3"), "v1.37.2");
+    }
+
+    @Test
+    void aWorkerThatJoinsWhileSettingsWaitGetsThemLater() {
+        Converged.to(kha, OLD.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60)))));
+        var wanted = grown(OLD).with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 70))));
+        postpones(kha.plan(wanted.with(c -> c.outForRepair("m3"))), "settings/kubelet", "m3 is out for repair");
+        says(node("w3"), "v1.36.4");
+        kha.apply(kha.plan(wanted)).orThrow();
+        assertEquals(1, ran("^w3: script set-kubelet").size());
+    }
+
+    @Test
+    void aWorkerJoinsBetweenTwoWindows_andAHoldCallsTheDrainOff() {
+        failsAt(NEW, "w1", "kubeadm upgrade");
+        says(node("w1"), "io.kha/cordoned");
+        var held = NEW.with(c -> c.maintenance(m -> m.holdWorkers(true)));
+        var plan = kha.plan(held);
+        says(plan.summary(), "uncordons w1");
+        assertFalse(plan.summary().contains("upgrades"), plan::summary);
+        kha.apply(plan).orThrow();
+        assertFalse(node("w1").contains("io.kha/cordoned"));
+
+        var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
+        var later = new MaintenanceWindow(now.plusHours(5), now.plusHours(6), ZoneOffset.UTC);
+        says(kha.apply(kha.plan(grown(NEW)), event -> {}, Cancellation.outside(later)), "is not open");
+        says(node("w3"), "v1.37.2");
+        assertEquals(List.of(), ran("script drain|kubeadm upgrade"));
+    }
+
+    @Test
+    void aBegunUpgradeTakesSettings() {
+        failsAt(NEW, "m2", "kubeadm upgrade");
+        kha.apply(kha.plan(flagged(NEW))).orThrow();
+        assertEquals(2, ran("^m[23]: .*kubeadm upgrade").size());
+        assertTrue(kha.plan(flagged(NEW)).isUpToDate());
+    }
+
+    @Test
+    void aMasterThatIsMadeAnewAtAnotherAddressReplacesItsMember() {
+        dies("m3");
+        var host = fleet.host("m3");
+        List.of("/etc/kubernetes", "/etc/kha", "/etc/cni/net.d", "/var/lib/kha", "/var/lib/etcd", "/var/lib/kubelet").forEach(host::delete);
+        host.write("/etc/hosts", "127.0.0.1 localhost\n");
+        host.moveTo("10.0.0.19");
+        fleet.boot(host);
+        Converged.to(kha, OLD.with(c -> c.masters(OLD.host("m1"), OLD.host("m2"), Host.of("m3", "10.0.0.19"))));
+    }
+
+    @Test
+    void aRepairHoldsUpOnlyWhatNeedsItsHost() {
+        var out = OLD.with(c -> c.outForRepair("m3"));
+        var tainted = out.with(c -> c.workers(hosts("w1")).pools(List.of(Pool.named("gpu").hosts(List.of(hosts("w2"))).taints("gpu=yes:PreferNoSchedule"))));
+        kha.apply(kha.plan(tainted)).orThrow();
+        kha.apply(kha.plan(OLD)).orThrow();
+
+        var proxy = OLD.with(c -> c.outForRepair("w2").kubeadm(k -> k.kubeProxy(Map.of("metricsBindAddress", "0.0.0.0:10249"))));
+        assertTrue(kha.plan(proxy).steps().stream().anyMatch(step -> step.id().equals("settings/addons")));
+        dies("w2");
+        says(kha.plan(proxy).postponed(), "w2 is out for repair");
+
+        fleet.host("m2").delete("/etc/kubernetes/manifests/etcd.yaml");
+        says(kha.plan(out, "w2").problems(), "no quorum without [m3]");
+    }
+}
