@@ -18,7 +18,7 @@ public final class Cancellation {
 
     /**
      * Creates a token with which an apply begins no further node once the window has closed, and finishes those that it has begun. An
-     * apply that starts outside the window changes nothing. If work remains, the outcome is {@link Outcome.Cancelled}, with a reason.
+     * apply that starts outside the window changes nothing, except that hosts may join while drains wait for it. If work remains, the outcome is {@link Outcome.Cancelled}, with a reason.
      */
     public static Cancellation outside(MaintenanceWindow window) {
         return new Cancellation(Optional.of(window));

@@ -129,8 +129,9 @@ class KeptHostsTest {
         kha(0, "simulate --off 10.0.0.11");
         kha(1, "plan", "--absent ip-10-0-0-11");
         define(text.replace("1.36.4", "1.37.2"));
-        var said = kha(1, "plan", "an upgrade needs all masters, and some do not answer");
-        assertFalse(said.contains("--absent") || said.contains("add all masters"), said);
+        kha(1, "plan", "an upgrade needs all masters, but ip-10-0-0-11 does not answer");
+        kha(2, "apply --yes --absent ip-10-0-0-11", "the rest is postponed");
+        kha(2, "plan --absent ip-10-0-0-11", "no changes now, other work is postponed");
 
         text = text.replace("10.0.0.11", "10.0.0.14");
         define(text + "leaving: [10.0.0.11]");

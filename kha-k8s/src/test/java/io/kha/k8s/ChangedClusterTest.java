@@ -181,7 +181,7 @@ class ChangedClusterTest {
                 "a running cluster keeps: clusterDomain");
         refuses(kha.plan(changed.with(c -> c.kubernetes("1.36.3"))), "one after the other");
         fleet.crash(fleet.host(masters.get(2).name()));
-        refuses(kha.plan(changed, masters.get(2).name()), "needs all masters");
+        Converged.postponed(kha.plan(changed, masters.get(2).name()), "needs all masters");
     }
 
     @Tag("slow")

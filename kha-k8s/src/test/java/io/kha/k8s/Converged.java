@@ -78,6 +78,11 @@ final class Converged {
         again(kha, plan, () -> {});
     }
 
+    static void postponed(Plan plan, String words) {
+        assertEquals(List.of(), plan.errors());
+        assertTrue(plan.postponed().toString().contains(words), plan::summary);
+    }
+
     private static void again(Kha kha, Plan plan, Runnable check) {
         var saved = Plan.read(plan.cluster(), plan.toJson());
         int failures = 0;

@@ -184,7 +184,7 @@ class KeptClusterTest {
         refuses(kha.plan(newer), "it never allows an eviction");
         assertEquals("prod: no changes", kha.plan(cluster).toString());
         fleet.crash(host(masters.get(2)));
-        refuses(kha.plan(newer, masters.get(2).name()), "an upgrade needs all masters");
+        Converged.postponed(kha.plan(newer, masters.get(2).name()), "an upgrade needs all masters");
     }
 
     @Tag("slow")

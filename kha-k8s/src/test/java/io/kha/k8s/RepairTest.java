@@ -206,8 +206,8 @@ class RepairTest {
         var status = kha.status(out);
         assertTrue(status.complete(), status::toString);
         var flags = out.with(c -> c.etcd(cluster.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
-        says(kha.plan(newer(out)).errors(), "an upgrade needs all masters, but m1 is out for repair");
-        says(kha.plan(flags).errors(), "m1 is out for repair");
+        says(kha.plan(newer(out)).postponed(), "an upgrade needs all masters, but m1 is out for repair");
+        says(kha.plan(flags).postponed(), "m1 is out for repair");
         says(assertThrows(KhaException.class, () -> kha.drill(out)), "m1 is out for repair");
 
         switchOff("m1");

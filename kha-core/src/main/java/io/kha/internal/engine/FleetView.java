@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -68,6 +69,11 @@ final class FleetView implements PlannedFleet, FleetCache {
         var view = new FleetView(cluster, facts, null, inventory, cells, now);
         view.digests = digests;
         return view;
+    }
+
+    @Override
+    public boolean postpones(StepId step) {
+        return facts.postponed.contains(step.id());
     }
 
     /** Records in these digests what the next decisions are based on. */

@@ -168,6 +168,7 @@ final class Planner {
         problems.clear();
         asking.clear();
         postponements.beginPass();
+        facts.postponed.clear();
         problems.addAll(cluster.warnings());
         var overlay = new Overlay(facts);
         var fleet = view(overlay);
@@ -278,6 +279,7 @@ final class Planner {
     private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay) {
         var gated = graph.rollingStepsOf(node.step().id());
         if (postponements.holds(node.step().id(), decision, () -> steps.stream().anyMatch(it -> gated.contains(it.id())))) {
+            facts.postponed.add(node.step().id());
             return;
         }
         if (decision instanceof Decision.Refused r) {

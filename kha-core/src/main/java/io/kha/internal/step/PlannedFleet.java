@@ -13,6 +13,9 @@ public interface PlannedFleet extends Fleet {
      */
     Fleet advisory();
 
+    /** Whether the plan leaves an earlier step to a later plan. */
+    boolean postpones(StepId step);
+
     static Fleet beforePlan(Fleet fleet) {
         return fleet instanceof PlannedFleet planned ? planned.beforePlan() : fleet;
     }

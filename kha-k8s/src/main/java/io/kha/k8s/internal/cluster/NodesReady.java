@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
@@ -63,9 +64,10 @@ public final class NodesReady extends AwaitReady {
                 .collect(Collectors.toMap(Doc::name, Function.identity(), (a, b) -> a));
         var byAddress = new HashMap<String, Doc>();
         ready.values().forEach(node -> NodesAsDefined.addresses(node).forEach(at -> byAddress.putIfAbsent(at, node)));
+        boolean upgradeWaits = fleet instanceof PlannedFleet planned && planned.postpones(StepId.UPGRADE_KUBELET);
         for (var host : fleet.answering(nodes(fleet.cluster()))) {
             var own = ready.get(host.name());
-            var refusal = own == null ? otherName(host, byAddress, fleet) : otherVersion(host, own, fleet.cluster());
+            var refusal = own == null ? otherName(host, byAddress, fleet) : otherVersion(host, own, fleet.cluster()).filter(any -> !upgradeWaits);
             if (refusal.isPresent()) {
                 return refusal.get();
             }
