@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.step.CommandNote;
+import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Content;
@@ -33,6 +34,8 @@ final class Overlay {
     /** Lists of the API that programs on hosts change, whatever is selected from them; "/" stands for all objects. */
     private final Set<String> lists = new HashSet<>();
 
+    private final Set<Host> wiped = new HashSet<>();
+
     Overlay(Facts facts) {
         this.facts = facts;
     }
@@ -49,7 +52,7 @@ final class Overlay {
 
     /** The reads of a host that planned operations affect. */
     Set<Read<?>> touched(Host host) {
-        return laid.getOrDefault(host, Map.of()).keySet();
+        return wiped.contains(host) ? facts.asked(host) : laid.getOrDefault(host, Map.of()).keySet();
     }
 
     /** Adds the effect of an operation. */
@@ -85,6 +88,10 @@ final class Overlay {
                     new Read.Container(c.spec().name()),
                     new ContainerState(true, true, c.spec().labels()));
         } else if (op instanceof Op.Exec e) {
+            CommandNote.of(e, CommandNote.Wipe.class).ifPresent(wipe -> {
+                map.putAll(wipe.answers(Lists.concat(facts.asked(host), map.keySet())));
+                wiped.add(host);
+            });
             e.makes().forEach((read, answer) -> {
                 if (read instanceof Read.Api api) {
                     lists.add(api.path());

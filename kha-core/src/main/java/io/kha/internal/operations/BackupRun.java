@@ -49,6 +49,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -141,9 +142,21 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             var fleet = read(
                     Lists.with(cluster.masters(), master).stream().distinct().toList(),
                     host -> Lists.concat(snapshot.reads(host, cluster), History.READS));
-            write(part, SavedHistory.addedTo(snapshot.contents(about, fleet), History.of(fleet)), master, folder);
+            var keeper = snapshot.keeper(fleet);
+            var kept = keeper.isPresent() ? keys(keeper.get().getKey(), keeper.get().getValue()) : Map.<String, Secret>of();
+            write(part, SavedHistory.addedTo(snapshot.contents(about, kept, fleet), History.of(fleet)), master, folder);
             return;
         }
+        write(
+                part,
+                SavedHistory.addedTo(BackupContents.from(about, name.taken(), keys(master, name)), History.on(first)),
+                master,
+                folder);
+    }
+
+    private Map<String, Secret> keys(Host master, SnapshotName name) throws IOException, InterruptedException {
+        var folder = new SnapshotFolder(name.path());
+        var about = JSON.readTree(read(master, List.of(folder.about())).text(folder.about().path()));
         var paths = new ArrayList<String>();
         about.path("keys").forEach(path -> paths.add(path.asText()));
         var seen = read(master, paths.stream().map(folder::key).toList());
@@ -151,11 +164,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         for (var path : paths) {
             keys.put(path, content(seen, folder.key(path)));
         }
-        write(
-                part,
-                SavedHistory.addedTo(BackupContents.from(about, name.taken(), keys), History.on(first)),
-                master,
-                folder);
+        return keys;
     }
 
     private long made(NewFile.Work<Long, InterruptedException> work) throws InterruptedException {

@@ -114,7 +114,7 @@ public record ClusterJob(
     private Optional<Problem> warning(Fleet fleet) {
         return switch (name.get(0)) {
             case RESET_CLUSTER -> new Ownership(fleet).leftRunning();
-            case RESET_HOSTS -> ResetRecipe.duringRotation(fleet);
+            case RESET_HOSTS -> ResetRecipe.withoutApi(fleet).or(() -> ResetRecipe.duringRotation(fleet));
             default -> Optional.empty();
         };
     }

@@ -165,7 +165,7 @@ public final class RehearsalRun {
             failures.add("the definition lacks a key of the backup's Secrets (" + String.join(", ", missing)
                     + "): add the keys of that time to encryptionKeys");
         }
-        var differences = contents.differences(cluster);
+        var differences = contents.differences(cluster).values();
         if (!differences.isEmpty()) {
             warnings.add("a restore needs the definition of the backup's time, which differs in "
                     + String.join(", ", differences) + "; this rehearsal used Kubernetes " + version);

@@ -2,8 +2,10 @@ package io.kha.internal.step;
 
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,6 +13,12 @@ import java.util.Optional;
  * makes}, under a read that nobody asks. Equal operations thus have equal notes, however they were copied.
  */
 public interface CommandNote {
+    /** The command changes too much of a host to list it, so all of the host is read again afterwards. */
+    interface Wipe extends CommandNote {
+        /** The new answers of those among these reads that are known to change. */
+        Map<Read<?>, Object> answers(Collection<Read<?>> reads);
+    }
+
     default Op.Exec on(Op.Exec op) {
         var makes = new HashMap<>(op.makes());
         makes.put(Read.command("kha-note", getClass().getSimpleName()), this);

@@ -191,7 +191,7 @@
   steps: [network/restarted]
   ops: [patch /apis/apps/*/daemonsets/*, patch /apis/apps/*/deployments/*]
 - why: only a master's role changes, or kha's own annotations and cordon
-  steps: [binaries/labels, nodes/roles, drains/paced, drains/ended, leaving/paced, repair/ended, reset/paced]
+  steps: [binaries/labels, restore/nodes, nodes/roles, drains/paced, drains/ended, leaving/paced, repair/ended, reset/paced]
   ops: [patch /api/v1/nodes/*]
 - why: these are kha's records of what it installs, and of what it found there
   steps: [addons/noted]
@@ -225,6 +225,9 @@
 - why: named
   steps: [leaving/reset, reset/host, destroy/cluster]
   ops: [script reset, script sysctl-back, script docker-bridge, run rm -rf /etc/kubernetes/files/*, write *, remove *] # system.files
+- why: named
+  steps: [restore/rebuilt]
+  ops: [script rebuild, write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*, remove /var/lib/kha/r*] # its marker, and those of a rotation
 - why: named
   steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
   ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,

@@ -332,11 +332,10 @@ public record BackupContents(
     }
 
     /** The settings in which a definition differs, in words. */
-    public List<String> differences(Cluster cluster) {
-        return new TreeMap<>(settings(cluster))
-                .entrySet().stream()
-                        .filter(now -> !now.getValue().equals(settings.get(now.getKey())))
-                        .map(now -> now.getKey() + " (" + settings.get(now.getKey()) + " -> " + now.getValue() + ")")
-                        .toList();
+    public Map<String, String> differences(Cluster cluster) {
+        var differing = new TreeMap<>(settings(cluster));
+        differing.entrySet().removeAll(settings.entrySet());
+        differing.replaceAll((name, now) -> name + " (" + settings.get(name) + " -> " + now + ")");
+        return differing;
     }
 }

@@ -36,6 +36,7 @@ import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,9 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
 
     /** How long a snapshot serves an operation that has not changed anything yet. */
     private static final Duration FRESH = Duration.ofHours(1);
+
+    /** Upgrades within this time count as stages of one, whose first snapshot stays. */
+    private static final Duration STAGES = Duration.ofDays(30);
 
     private static final FreeSpace SPACE = new FreeSpace("/var/lib/kha");
 
@@ -215,7 +219,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                         operation,
                         new RunningSettings(seen, cluster).etcdPrefix(),
                         about.toString(),
-                        outdated(operation, seen).stream()
+                        outdated(operation, seen, fleet.now()).stream()
                                 .map(SnapshotName::toString)
                                 .collect(Collectors.joining(" ")),
                         String.valueOf(occasion.mendsEtcd()),
@@ -253,10 +257,15 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
     }
 
     /** What goes once the new snapshot is whole. Further attempts at one operation replace each other, so they push out neither its first snapshot nor all others. */
-    private List<SnapshotName> outdated(String operation, Seen master) {
+    private List<SnapshotName> outdated(String operation, Seen master, Instant now) {
         var all = SnapshotName.on(master);
         var attempts = all.stream().filter(name -> isAttempt(name, operation)).toList();
-        var spared = Stream.concat(attempts.stream().limit(1), all.stream().filter(occasion::needs))
+        var wayBack = all.stream()
+                .filter(name -> name.kind().equals(StepId.SNAPSHOT_UPGRADE.withoutGroup())
+                        && name.taken().plus(STAGES).isAfter(now))
+                .limit(1);
+        var spared = Stream.of(attempts.stream().limit(1), all.stream().filter(occasion::needs), wayBack)
+                .flatMap(names -> names)
                 .toList();
         return Stream.concat(attempts.stream(), all.stream())
                 .distinct()

@@ -42,6 +42,9 @@ public final class TimerFiles {
 
     private static final String DEFAULT_FOLDER = Notes.SNAPSHOTS + "/timer";
 
+    /** The line in {@link #ROTATIONS} for a rotation. Any other is that of a restore which brought other keys. */
+    static final String ROTATED = "ended";
+
     /** The reads for {@link #found}. */
     public static final List<Read<?>> SETTINGS = List.of(Read.text(PROGRAM), Read.text(UNITS + TIMER));
 
@@ -133,11 +136,19 @@ public final class TimerFiles {
             return List.of();
         }
         var ops = new ArrayList<Op>();
-        ops.add(NeededOps.written(ROTATIONS.path(), "0644", Content.of(seen.text(ROTATIONS.path()) + "ended\n")));
+        ops.add(NeededOps.written(ROTATIONS.path(), "0644", Content.of(seen.text(ROTATIONS.path()) + ROTATED + "\n")));
         if (seen.unit(TIMER).isActive()) {
             ops.add(NeededOps.command(
                     List.of("systemctl", "restart", "--no-block", SERVICE), Duration.ofMinutes(1), Map.of()));
         }
         return ops;
+    }
+
+    /** Keeps the snapshots so far from being used with the keys that a restore brings. */
+    public static List<Op> keysRestored(Seen seen, String restore) {
+        var lines = seen.text(ROTATIONS.path());
+        return folders(seen).isEmpty() || lines.contains(restore)
+                ? List.of()
+                : NeededOps.text(seen, ROTATIONS.path(), lines + restore + "\n");
     }
 }

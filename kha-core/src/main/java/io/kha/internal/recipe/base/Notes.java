@@ -63,6 +63,15 @@ public final class Notes {
     /** The name of the host's last update. */
     public static final String UPDATED = "/var/lib/kha/updated";
 
+    /** The names of the updates before that one. */
+    public static final String EARLIER_UPDATES = "/var/lib/kha/settings/earlier-updates";
+
+    /** Exists while a restore wipes the host. */
+    public static final String RESTORE_WIPING = "/var/lib/kha/restore-wiping";
+
+    /** On a host that restores have wiped: a folder for each, with the keys and the etcd data that the host had. */
+    public static final String REBUILT = "/var/lib/kha/restore-kept";
+
     /** How far the last restore has come on the host. */
     public static final String RESTORE = "/var/lib/kha/restore";
 

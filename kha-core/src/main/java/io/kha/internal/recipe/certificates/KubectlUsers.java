@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.certificates;
 
+import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -13,13 +14,16 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -49,6 +53,17 @@ public final class KubectlUsers extends NamedStep {
 
     private static Read.Command read(String user) {
         return Read.command("sh", "-c", SCRIPT, user);
+    }
+
+    /** The answers once a reset has deleted the users' kubeconfigs. */
+    public static Map<Read<?>, Object> afterReset(Seen master, Cluster cluster) {
+        var answers = new HashMap<Read<?>, Object>();
+        for (var user : cluster.kubeadm().kubectlUsers()) {
+            var now = master.get(read(user));
+            var home = now.out().lines().limit(3).collect(Collectors.joining("\n", "", "\n"));
+            answers.put(read(user), new CommandAnswer(now.exit(), home, now.err()));
+        }
+        return answers;
     }
 
     @Override

@@ -49,6 +49,22 @@ public final class EtcdVersions {
                 : fleet.inventory().release("etcd").map(Semver::new);
     }
 
+    /** The etcd of a host's external member, if the definition has an earlier minor version. */
+    public static Optional<Semver> newerThanWanted(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.etcd().isStacked()
+                || !cluster.etcdMembers().contains(seen.host())
+                || !EtcdData.exists(seen, cluster)) {
+            return Optional.empty();
+        }
+        var present = cluster.etcd().containers(cluster.runtime())
+                ? EtcdImage.version(new EtcdContainer(cluster, seen.host(), fleet.inventory()).imageInUse(seen))
+                : EtcdProgram.installsEtcd(seen, fleet)
+                        ? first(OLD, seen.get(read(""))).map(old -> new Semver(old.group(2)))
+                        : Optional.<Semver>empty();
+        return present.filter(old -> wanted(seen, fleet).filter(next -> next.getMinor() < old.getMinor()).isPresent());
+    }
+
     /**
      * Refuses a program that cannot use the data, or is too old for the cluster.
      *

@@ -45,11 +45,11 @@ public final class NewHostUpdated extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>();
-        scope.cluster().maintenance().hostUpdate().ifPresent(name -> reads.add(Pending.LAST_UPDATE));
+        scope.cluster().maintenance().hostUpdate().ifPresent(name -> reads.addAll(Pending.UPDATES));
         if (scope.cluster().system().updated() || !reads.isEmpty()) {
             reads.addAll(OsRelease.READS);
             reads.addAll(List.of(CHOSEN_RELEASE, Read.text(PIN), Read.text(YumRepository.DOCKER_FROZEN.path())));
-            reads.addAll(List.of(RUN, Roles.KUBELET, Read.file(Notes.ETCD_FORMED)));
+            reads.addAll(List.of(RUN, Roles.KUBELET, Read.file(Notes.REBUILT), Read.file(Notes.ETCD_FORMED)));
         }
         return reads;
     }
@@ -59,11 +59,13 @@ public final class NewHostUpdated extends NamedStep {
         var wanted = fleet.cluster().system().updated() && !seen.get(RUN).succeeded()
                 || Pending.hostUpdate(seen, fleet.cluster()).isPresent();
         if (!wanted
+                || seen.file(Notes.REBUILT).exists() // a restore updates no host that the cluster had
+
                 || seen.get(Roles.KUBELET).exists()
                 || seen.file(Notes.ETCD_FORMED).exists()) {
             return Decision.satisfied();
         }
-        var ops = Lists.concat(update(seen, fleet.cluster()), Pending.hostUpdateDone(fleet.cluster()));
+        var ops = Lists.concat(update(seen, fleet.cluster()), Pending.hostUpdateDone(seen, fleet.cluster()));
         return Decision.change("the definition asks for an update before anything else", ops);
     }
 

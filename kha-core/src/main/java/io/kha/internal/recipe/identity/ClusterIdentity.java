@@ -82,6 +82,11 @@ public record ClusterIdentity(List<String> lineage, Set<String> authorities) {
                 && backup.id().filter(id -> !lineage.contains(id)).isPresent();
     }
 
+    /** Whether a backup has other CAs, and no ids tell if a rotation is the cause. */
+    public boolean mayBeUnrelatedTo(ClusterIdentity backup) {
+        return (id().isEmpty() || backup.id().isEmpty()) && trustsOthers(backup);
+    }
+
     /** Whether both have authorities, and none in common. */
     public boolean trustsOthers(ClusterIdentity other) {
         return !authorities.isEmpty()

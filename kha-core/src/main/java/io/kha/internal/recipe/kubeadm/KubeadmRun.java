@@ -97,7 +97,7 @@ public record KubeadmRun(String verb, String mark) {
     }
 
     public List<Read<?>> reads() {
-        return Lists.with(Roles.reads(), new Read.Run(id()), Read.text(config()));
+        return Lists.with(Roles.reads(), new Read.Run(id()), Read.text(config()), Read.file(Notes.REBUILT));
     }
 
     /** Refuses to turn a master into a worker or the reverse, which kubeadm does only after a reset. */
@@ -189,7 +189,8 @@ public record KubeadmRun(String verb, String mark) {
             var restored = verb.equals("init")
                     && cluster.etcd().isStacked()
                     && seen.file(Notes.ETCD_FORMED).exists();
-            var next = !started(seen) && !restored
+            // A rebuilt host keeps users' static pods, and the copies in etcd's folder.
+            var next = !started(seen) && !restored && !seen.file(Notes.REBUILT).exists()
                     ? first
                     : verb.equals("join")
                                     && seen.get(Roles.KUBELET).exists()

@@ -9,6 +9,7 @@ import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -116,6 +117,6 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep implements Re
 
     @Override
     public Review review() {
-        return new Review(Topic.ROTATION, plan -> RotationNote.problems(plan.fleet(), plan.steps()));
+        return new Review(Topic.ROTATION, plan -> Trait.REPLACES_DATA.isIn(plan.recipe()) ? List.of() : RotationNote.problems(plan.fleet(), plan.steps()));
     }
 }

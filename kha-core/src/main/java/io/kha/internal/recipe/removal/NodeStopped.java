@@ -12,6 +12,7 @@ import io.kha.internal.recipe.certificates.KubeletExpired;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.DrainingStep;
@@ -78,15 +79,25 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         if (!cluster.leaving().contains(host)) {
             RotationNote.of(fleet); // for the plan's warning
         }
+        if (stepId == StepId.RESET_DRAINED && !fleet.answers(Fleet.API)) {
+            return Decision.satisfied(); // nothing can be drained, and the reset stops the kubelet itself
+        }
         var ops = new ArrayList<>(NeededOps.off(seen, Names.KUBELET));
         if (evicts(host, fleet)) {
             ops.addAll(0, StackedEtcd.leave(host, fleet));
-            if (!KubeletExpired.hasExpired(seen, fleet)) { // a node drains itself, which the API would refuse
+            if (!KubeletExpired.hasExpired(seen, fleet) && !isCutOff(seen, fleet)) { // a node drains itself, which the API would refuse
                 ops.add(0, DrainingStep.drain(host, cluster));
                 ops.addAll(0, DrainGates.before(cluster));
             }
         }
         return DrainGates.decision("the kubelet is on", ops, cluster);
+    }
+
+    /** Whether a host that is reset cannot reach the API, as through a proxy that knows only former masters. */
+    private boolean isCutOff(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var ask = Apiservers.get(Roles.KUBELET.path(), "https://" + cluster.endpoint().hostPort(), Release.of(cluster).previous().readiness());
+        return stepId == StepId.RESET_DRAINED && !seen.get(Read.passing(ask.toArray(String[]::new))).ok();
     }
 
     /** Whether the node is drained. Otherwise its pods are deleted with the node. */
@@ -96,11 +107,18 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
 
     /** The gate between the drains of hosts that are taken out. */
     public static Step gate(StepId id, Function<Cluster, List<Host>> hosts) {
-        return DrainsPaced.ofRemoval(id, hosts, NodeStopped::evicts);
+        return DrainsPaced.ofRemoval(id, hosts, (host, fleet) -> evicts(host, fleet) && (id != StepId.RESET_PACED || fleet.answers(Fleet.API)));
     }
 
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return evicts(seen.host(), fleet) ? new Workloads(fleet).evicted(id(), seen.host()) : List.of();
+        if (!evicts(seen.host(), fleet)) {
+            return List.of();
+        }
+        var evicted = new Workloads(fleet).evicted(id(), seen.host());
+        var name = seen.host().name();
+        return isCutOff(seen, fleet)
+                ? Lists.with(evicted, Loss.of(Loss.UNKNOWN, name, name, id(), "the node cannot reach the API, so its pods end without a drain"))
+                : evicted;
     }
 }

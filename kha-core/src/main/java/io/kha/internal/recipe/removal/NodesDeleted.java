@@ -45,7 +45,10 @@ public record NodesDeleted(StepId stepId, Function<Cluster, List<Host>> hosts)
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return delete(hosts.apply(fleet.cluster()).stream());
+        // Unlike an apply, a reset does not bring the API back.
+        return stepId == StepId.RESET_NODES && !fleet.answers(Fleet.API)
+                ? Decision.satisfied()
+                : delete(hosts.apply(fleet.cluster()).stream());
     }
 
     @Override
@@ -61,16 +64,17 @@ public record NodesDeleted(StepId stepId, Function<Cluster, List<Host>> hosts)
     }
 
     public static Decision delete(Stream<Host> nodes) {
-        return Decision.of(
-                "the nodes exist",
-                nodes.<Op>map(host -> new Op.Api(
-                                "delete the node " + host,
-                                "DELETE",
-                                ApiLists.node(host).path(),
-                                "application/json",
-                                Content.of(""),
-                                ApiLists.disturbedAnd(List.of(ApiLists.node(host)))))
-                        .toList());
+        return Decision.of("the nodes exist", nodes.map(NodesDeleted::deletion).toList());
+    }
+
+    public static Op deletion(Host node) {
+        return new Op.Api(
+                "delete the node " + node,
+                "DELETE",
+                ApiLists.node(node).path(),
+                "application/json",
+                Content.of(""),
+                ApiLists.disturbedAnd(List.of(ApiLists.node(node))));
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -41,6 +42,15 @@ public final class ResetRecipe {
                 onApi(new NodesDeleted(StepId.RESET_NODES, cluster -> hosts)).after(StepId.RESET_DRAINED.id()),
                 on(cluster -> hosts, new HostReset(StepId.RESET_HOST, "nothing of the cluster is on the host"))
                         .after(StepId.RESET_NODES.id())));
+    }
+
+    /** Warns of what a reset of hosts cannot do without the API. */
+    public static Optional<Problem> withoutApi(Fleet fleet) {
+        return Optional.of(Problem.warning(
+                        "reset",
+                        "the Kubernetes API does not answer, so the hosts are not drained, and their Nodes stay",
+                        "if a host is not to join again, name it in " + Remedy.LEAVING.in(fleet) + " when the API is back"))
+                .filter(any -> !fleet.answers(Fleet.API));
     }
 
     /** Warns that hosts which are reset now cannot come back yet. */

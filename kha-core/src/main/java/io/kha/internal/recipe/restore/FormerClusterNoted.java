@@ -42,14 +42,18 @@ final class FormerClusterNoted extends NamedStep {
                 || progress.members().stream().anyMatch(member -> restore.reached(Restore.Stage.STOPPED, member))) {
             return Decision.satisfied();
         }
-        var text = FormerCluster.before(restore, fleet).text();
+        return Decision.of("the restore may have to be undone", ops(FormerCluster.before(restore, fleet), seen, fleet));
+    }
+
+    static List<Op> ops(FormerCluster former, Seen seen, Fleet fleet) {
+        var text = former.text();
         var ops = new ArrayList<Op>();
         // What an etcd has made anew in an emptied folder is nothing to go back to.
-        if (progress.has(seen, "member") && EtcdData.trouble(seen, fleet).isEmpty()) {
+        if (EtcdData.exists(seen, fleet.cluster()) && EtcdData.trouble(seen, fleet).isEmpty()) {
             ops.addAll(NeededOps.file(
                     seen, FormerCluster.copy("member", fleet.cluster()).path(), "0600", Content.of(text)));
         }
         ops.addAll(NeededOps.file(seen, FormerCluster.READ.path(), "0600", Content.of(text)));
-        return Decision.of("the restore may have to be undone", ops);
+        return ops;
     }
 }

@@ -185,6 +185,11 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
         return Kind.of(id);
     }
 
+    /** Whether hosts that do not fit the backup are rebuilt. */
+    boolean rebuilds() {
+        return swaps && backup.isPresent();
+    }
+
     /** Only for a restore that has a {@link #backup}. */
     BackupContents contents() {
         return backup.orElseThrow().contents();

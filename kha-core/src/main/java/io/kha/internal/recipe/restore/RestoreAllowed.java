@@ -3,6 +3,7 @@ package io.kha.internal.recipe.restore;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
@@ -25,11 +26,13 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
             "add them to the definition, or switch them off; else they would go on as a second cluster";
 
     private final ClusterIdentity backup;
+    private final boolean rebuilds;
 
-    /** @param backup the identity of the backup's cluster */
-    RestoreAllowed(ClusterIdentity backup) {
+    /** Takes the identity of the backup's cluster, and whether leaving members are wiped before the swap. */
+    RestoreAllowed(ClusterIdentity backup, boolean rebuilds) {
         super(StepId.RESTORE_ALLOWED, "the hosts are those of the backup's cluster, or bare", Ownership.READS);
         this.backup = backup;
+        this.rebuilds = rebuilds;
     }
 
     @Override
@@ -48,7 +51,7 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
         if (has.isNotFrom(backup)) {
             return Optional.of(otherBackup(host, ownership, backup));
         }
-        if (ownership.masters().isEmpty() && has.trustsOthers(backup) || has.differsFrom(ownership.of(first))) {
+        if (ownership.masters().isEmpty() && has.mayBeUnrelatedTo(backup) || has.differsFrom(ownership.of(first))) {
             return Optional.of(Decision.refused(
                     host.name(),
                     has.trustsOthers(backup)
@@ -66,7 +69,7 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
                 "take a backup of the host's own cluster, or restore onto other hosts");
     }
 
-    private static Optional<Decision> formerMembers(Seen seen, Fleet fleet) {
+    private Optional<Decision> formerMembers(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         if (!cluster.etcdMembers().contains(seen.host())) {
             return Optional.empty();
@@ -74,6 +77,8 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
         var list = EtcdMember.of(seen.host(), fleet).membership(seen);
         var urls = list.peers().entrySet().stream()
                 .filter(peer -> list.strangers().containsKey(peer.getValue()))
+                .filter(peer -> !rebuilds || Misfits.leaving(fleet).stream()
+                        .noneMatch(host -> EtcdMembership.peer(host, cluster).equals(peer.getKey())))
                 .map(peer -> peer.getKey()
                         .replaceFirst("\\d+$", String.valueOf(cluster.etcd().clientPort())))
                 .sorted()

@@ -5,6 +5,7 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
@@ -74,6 +75,15 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                     "etcd",
                     "undoing a restore was begun and has not ended",
                     Remedy.UNDO_RESTORE.applied(fleet.cluster()) + " again"));
+        }
+        long having = progress.members().stream()
+                .filter(seen -> seen.file(Notes.ETCD_FORMED).exists())
+                .count();
+        if (2 * having <= progress.members().size()) {
+            return Optional.of(Problem.error(
+                    "etcd",
+                    "a restore was begun and has not ended",
+                    "to go on, " + Remedy.RESTORE.applied(fleet.cluster()) + " again"));
         }
         var swapped = progress.members().stream()
                 .anyMatch(seen -> RestoreProgress.reached(progress.latest().orElse(""), Restore.Stage.SWAPPED, seen));

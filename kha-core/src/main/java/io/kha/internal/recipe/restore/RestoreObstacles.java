@@ -1,20 +1,22 @@
 package io.kha.internal.recipe.restore;
 
-import io.kha.Version;
+import io.kha.Host;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.backup.SavedEtcd;
 import io.kha.internal.recipe.etcdmember.EtcdVersions;
-import io.kha.internal.recipe.host.HostFacts;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
-import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.transport.Content;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Why a backup cannot be restored: first what the definition or the file lacks, then what is in the way on the hosts. */
 record RestoreObstacles(Restore restore, Fleet fleet) {
@@ -32,20 +34,6 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         missing(reasons);
         definition(reasons);
         keysOnMasters(reasons);
-        if (restore.swaps() && !new RestoreProgress(fleet).isCommitted(restore.id())) {
-            hosts(reasons);
-        }
-        if (reasons.advisesWiping()) {
-            var unfit = fleet.cluster().hosts().stream()
-                    .filter(host -> !fleet.answers(host)
-                            || new HostFacts().decide(fleet.seen(host), fleet) instanceof Decision.Refused)
-                    .toList();
-            if (!unfit.isEmpty()) {
-                reasons.add(
-                        "these hosts do not answer or are unfit for a cluster: " + unfit,
-                        "repair these hosts, or take them out of the definition");
-            }
-        }
         return reasons.refusal("backup", "the backup cannot be restored");
     }
 
@@ -80,11 +68,30 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
 
     private void definition(RestoreReasons reasons) {
         var cluster = fleet.cluster();
-        var differences = restore.contents().differences(cluster);
+        var contents = restore.contents();
+        var now = PlannedFleet.advisory(fleet);
+        // Patch releases share their data. But one that no master runs would be an upgrade.
+        var running = FormerCluster.versions(now);
+        boolean runs = running.isEmpty()
+                || running.contains(cluster.kubernetes().toString())
+                || new RestoreProgress(now).isStopped();
+        var saved = contents.settings().getOrDefault("kubernetes", "");
+        boolean fits = saved.equals(cluster.kubernetes().toString())
+                || (runs && saved.startsWith("1." + cluster.kubernetes().minor() + "."));
+        var differences = new TreeMap<>(contents.differences(cluster));
+        if (fits) {
+            differences.remove("kubernetes");
+        }
+        var endpoint = cluster.endpoint().hostPort();
+        if (!contents.endpoint().equals(endpoint)
+                && Apiservers.existing(now).stream()
+                        .anyMatch(master -> !new RunningSettings(now.seen(master), cluster).endpoint().equals(endpoint))) {
+            differences.put("endpoint", "endpoint (" + contents.endpoint() + " -> " + endpoint + ")");
+        }
         if (!differences.isEmpty()) {
             reasons.add(
-                    "the definition differs from the backup's cluster: " + String.join(", ", differences),
-                    "define what the backup has");
+                    "the definition differs from the backup's cluster: " + String.join(", ", differences.values()),
+                    "define what the backup has" + (fits ? "" : ", with " + Remedy.SET_VERSION.in(cluster, saved)));
         }
         fleet.answering(cluster.etcdMembers()).stream()
                 .flatMap(member -> EtcdVersions.wanted(fleet.seen(member), fleet).stream())
@@ -110,84 +117,29 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                         "give the backup's authorities, or none");
             }
         }
-        if (restore.swaps() && !cluster.leaving().isEmpty()) {
-            reasons.add(
-                    "a restore does not take hosts out",
-                    "delete the leaving hosts from the definition, and keep them switched off");
         }
-    }
 
     private void keysOnMasters(RestoreReasons reasons) {
-        var others = new ArrayList<String>();
-        RestoredKeys.files(restore, fleet.cluster()).forEach((path, key) -> {
-            var masters = fleet.answering(fleet.cluster().masters()).stream()
-                    .filter(master -> fleet.seen(master).file(path).exists()
-                            && !fleet.seen(master)
-                                    .file(path)
-                                    .sha256()
-                                    .equals(Content.of(key).sha256()))
-                    .toList();
-            if (!masters.isEmpty() && BackupContents.PATHS.contains(path)) {
-                others.add(path);
-            } else if (!masters.isEmpty()) {
-                reasons.add(
-                        path + " on " + masters + " differs from the backup's, so Secrets may be unreadable",
-                        "move that file aside and keep it, since the present data needs it; the restore brings the backup's");
-            }
-        });
-        if (!others.isEmpty()) {
-            reasons.addWiping(
-                    "the masters have other keys than the backup (" + String.join(", ", others)
-                            + "), so the backup is of another cluster, or a rotation has changed them",
-                    "take this cluster's backup, or " + reset());
+        var now = PlannedFleet.advisory(fleet);
+        var ownership = new Ownership(fleet);
+        var differing = new TreeMap<String, List<Host>>();
+        for (var master : fleet.answering(fleet.cluster().masters())) {
+            // A master that is known to be of the backup's cluster has got its keys with its rebuild.
+            boolean rebuilds = !ownership.of(master).mayBeUnrelatedTo(restore.contents().identity())
+                    && !OutsideAuthority.outside(fleet.cluster());
+            RestoredKeys.differing(restore, (rebuilds ? fleet : now).seen(master), fleet.cluster())
+                    .forEach(path -> differing.computeIfAbsent(path, any -> new ArrayList<>()).add(master));
         }
-    }
-
-    private void hosts(RestoreReasons reasons) {
-        var cluster = fleet.cluster();
-        var contents = restore.contents();
-        var running = FormerCluster.nodes(fleet).stream()
-                .filter(host -> !restore.reached(Restore.Stage.STOPPED, fleet.seen(host)))
-                .toList();
-        var later = FormerCluster.versions(fleet).stream()
-                .filter(version -> Version.parse(version).compareTo(cluster.kubernetes()) > 0)
-                .toList();
-        if (!later.isEmpty()) {
-            reasons.addWiping(
-                    "the masters run Kubernetes " + later.get(0) + ", which cannot go back to " + cluster.kubernetes(),
-                    reset());
+        var keys = BackupContents.PATHS.stream().filter(differing::containsKey).toList();
+        keys.forEach(differing::remove);
+        differing.forEach((path, masters) -> reasons.add(
+                path + " on " + masters + " differs from the backup's, so Secrets may be unreadable",
+                "move that file aside and keep it, since the present data needs it; the restore brings the backup's"));
+        if (!keys.isEmpty()) {
+            reasons.add(
+                    "the masters have other keys than the backup (" + String.join(", ", keys)
+                            + "), so the backup may be of another cluster",
+                    "take a later backup of this cluster, or restore onto other hosts");
         }
-        // Only a new control plane writes its endpoint into the restored objects.
-        if (running.stream().anyMatch(cluster.masters()::contains)
-                && !contents.endpoint().equals(cluster.endpoint().hostPort())) {
-            reasons.addWiping(
-                    "only bare masters can get another endpoint (" + contents.endpoint() + " -> "
-                            + cluster.endpoint().hostPort() + ")",
-                    "give the cluster the backup's endpoint first, or " + reset());
-        }
-        RotationNote.of(fleet)
-                .ifPresent(note -> reasons.addWiping(
-                        note.state(), "if etcd has lost its data, so that the rotation cannot end, " + reset()));
-        var joined = running.stream()
-                .filter(host -> !contents.nodes().contains(host.name()))
-                .toList();
-        if (!joined.isEmpty()) {
-            reasons.addWiping(
-                    "these nodes have joined after the backup, and would come back without their roles and subnets: "
-                            + joined,
-                    "switch these hosts off, and define bare hosts in their place; or make them bare: a worker by "
-                            + Remedy.RESET_HOSTS.in(cluster) + ", a master by installing it anew; or " + reset());
-        }
-        if (cluster.etcd().isStacked()) {
-            fleet.answering(cluster.masters()).stream()
-                    .map(fleet::seen)
-                    .filter(master -> !restore.reached(Restore.Stage.PREPARED, master))
-                    .forEach(master -> StackedRestore.refuseHalfMade(master, reasons, reset()));
-        }
-    }
-
-    private String reset() {
-        return "make a backup, then " + Remedy.RESET_CLUSTER.in(fleet) + ", and restore onto the bare hosts"
-                + " (a reset deletes kept snapshots, so first save those that you need with kha.copy)";
     }
 }

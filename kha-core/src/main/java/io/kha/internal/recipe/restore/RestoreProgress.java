@@ -20,7 +20,7 @@ public record RestoreProgress(Fleet fleet) {
     /** On members from the first stop to the end of a restore. Empty until all have swapped; then a line of its own, and the backup's nodes. */
     static final Read.File BEGUN = Read.text(Notes.RESTORE_BEGUN);
 
-    public static final List<Read<?>> READS = List.of(BEGUN, Restore.NOTE);
+    public static final List<Read<?>> READS = List.of(BEGUN, Restore.NOTE, Read.file(Notes.ETCD_FORMED));
 
     List<Seen> members() {
         return fleet.answering(fleet.cluster().etcdMembers()).stream()

@@ -24,8 +24,7 @@ final class RestoreReasons {
         wiping.add(remedy);
     }
 
-    /** Whether the refusal would advise resetting hosts. */
-    boolean advisesWiping() {
+    private boolean advisesWiping() {
         return harmless.isEmpty() && !wiping.isEmpty();
     }
 

@@ -19,6 +19,7 @@ import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.HostIdentity;
 import io.kha.internal.recipe.node.NodesMarked;
 import io.kha.internal.recipe.restore.Restore.Stage;
+import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
@@ -26,16 +27,37 @@ import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** A recipe with the steps of a restore. The recipe's own steps prepare bare hosts, and start what the restore has stopped. */
 public final class RestoreRecipe {
 
+    /** Maintenance waits for the next plan, so that no drain, gate or upgrade keeps a restore from ending. */
+    private static final Set<StepId> MAINTENANCE = EnumSet.of(
+            StepId.UPGRADE_ADDONS, StepId.UPGRADE_ADDONS_SPARED, StepId.UPGRADE_CONTAINERD, StepId.UPGRADE_CONTROL_PLANE,
+            StepId.UPGRADE_DEAD_NODES, StepId.UPGRADE_HOST, StepId.UPGRADE_IMAGES, StepId.UPGRADE_KUBELET,
+            StepId.UPGRADE_KUBELET_FLAGS, StepId.UPGRADE_RUNTIME, StepId.RUNTIME_DOCKER_PROXY, StepId.STACKED_NEXT_ETCD,
+            StepId.DRAINS_ENDED);
+
     private RestoreRecipe() {}
+
+    private static Recipe withoutMaintenance(Recipe recipe) {
+        var left = recipe;
+        for (var placement : recipe.placements()) {
+            var step = placement.step();
+            if (step instanceof MaintenanceStep && StepId.of(step.id()).filter(MAINTENANCE::contains).isPresent()) {
+                left = left.without(step.id());
+            }
+        }
+        return left;
+    }
 
     public static Recipe of(Recipe recipe, Restore restore) {
         var ids = recipe.placements().stream().map(p -> p.step().id()).toList();
         var needed = List.of(
+                StepId.HOST_IDENTITY.id(),
                 StepId.PKI_SERVICE_ACCOUNTS.id(),
                 StepId.KUBELET_RUNS.id(),
                 StepId.ETCD_FORMED.id(),
@@ -47,15 +69,27 @@ public final class RestoreRecipe {
             throw new KhaException("a restore needs a recipe with the standard steps " + String.join(", ", needed));
         }
         var all = new ArrayList<Placement>();
-        for (var placement : recipe.placements()) {
-            all.addAll(StepId.of(placement.step().id())
+        var barrier = new String[0];
+        for (var placement : withoutMaintenance(recipe).placements()) {
+            for (var each : StepId.of(placement.step().id())
                     .map(id -> instead(id, placement, recipe, restore))
-                    .orElse(List.of(placement)));
+                    .orElse(List.of(placement))) {
+                all.add(each.after(barrier));
+            }
+            // After the checks and the snapshot, and before any step that treats nodes and bare hosts differently.
+            if (restore.rebuilds() && placement.step().id().equals(StepId.HOST_IDENTITY.id())) {
+                all.add(afterAll(all, on(Cluster::etcdMembers, new RebuildBegun(restore))));
+                all.add(afterAll(all, on(Where::withLeaving, new HostRebuilt(restore))));
+                barrier = new String[] {StepId.RESTORE_REBUILT.id()};
+            }
         }
         // Last of all: after any failure, the next restore has to go on instead of beginning anew.
-        all.add(on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE))
-                .after(all.stream().map(p -> p.step().id()).toArray(String[]::new)));
+        all.add(afterAll(all, on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE))));
         return Recipe.of(all);
+    }
+
+    private static Placement afterAll(List<Placement> earlier, Placement placement) {
+        return placement.after(earlier.stream().map(p -> p.step().id()).toArray(String[]::new));
     }
 
     /** What a restore has in the place of a standard step. */
@@ -67,9 +101,12 @@ public final class RestoreRecipe {
             case ETCD_WHOLE, KUBELET_REGISTERED, NODES_ROLES, KUBELET_RUNS -> List.of();
             case CLUSTER_FOUNDING, ETCD_UNDIVIDED, ETCD_QUORUM, SNAPSHOT_UPGRADE_AWAITED ->
                 restore.swaps() ? List.of() : List.of(placement);
+            // The restored etcd has no leaving member, and the next plan drains and resets what is left of these hosts.
+            case MAINTENANCE_ALLOWED, LEAVING_CHECKED, LEAVING_DRAINED, LEAVING_PACED, LEAVING_NODES, LEAVING_ETCD, LEAVING_RESET, LEAVING_VIP ->
+                List.of(restore.backup().isPresent() ? on(cluster -> List.of(), placement.step()) : placement);
             case ETCD_DATA ->
                 List.of(
-                        on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin)),
+                        on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin, restore.rebuilds())),
                         with(placement, new EtcdDataChecked(restore.swaps())));
             case ADDONS_BEFORE_NODES, ADDONS_INSTALLED ->
                 List.of(with(placement, AddonRecipe.inRestore(placement.step())));

@@ -238,7 +238,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
         if (Release.of(cluster).stacksEtcd() && ControlPlane.existing(fleet).equals(Optional.of(seen.host()))) {
             ops.add(AddonScripts.of(
                             SettingsStep.script("restore-config", seen, cluster).awaiting(Awaiting.API))
-                    .with(List.of(cluster.etcd().isStacked() ? "local" : "external"))
+                    .with(List.of(cluster.etcd().isStacked() ? "local" : "external", "v" + cluster.kubernetes()))
                     .attached(Duration.ofMinutes(6), Map.of()));
         }
         return ops;

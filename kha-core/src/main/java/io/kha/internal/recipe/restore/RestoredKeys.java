@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Refuses a backup that does not fit, and gives masters the backup's keys before another step would make new ones. */
@@ -72,6 +73,33 @@ record RestoredKeys(Restore restore) implements Step {
         return files;
     }
 
+    /** The backup's files that a master has with other contents. */
+    static List<String> differing(Restore restore, Seen master, Cluster cluster) {
+        return files(restore, cluster).entrySet().stream()
+                .filter(file -> master.file(file.getKey()).exists()
+                        && !master.file(file.getKey()).sha256().equals(Content.of(file.getValue()).sha256()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Writes some of the backup's files. */
+    static List<Op> written(Restore restore, Predicate<String> due, Fleet fleet) {
+        var ops = new ArrayList<Op>();
+        files(restore, fleet.cluster()).forEach((path, key) -> {
+            var secret = path.endsWith(PkiFiles.KEY) || !BackupContents.PATHS.contains(path);
+            if (due.test(path)) {
+                var content = secret ? Content.of(key) : Content.of(key.revealText());
+                ops.add(NeededOps.written(
+                        path,
+                        secret ? "0600" : "0644",
+                        path.startsWith(ControlPlaneFiles.FOLDER)
+                                ? DefinedFiles.withoutDigest(content, fleet)
+                                : content));
+            }
+        });
+        return ops;
+    }
+
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Pending.versionReads());
@@ -87,19 +115,7 @@ record RestoredKeys(Restore restore) implements Step {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        var ops = new ArrayList<Op>();
-        files(restore, cluster).forEach((path, key) -> {
-            var secret = path.endsWith(PkiFiles.KEY) || !BackupContents.PATHS.contains(path);
-            if (!seen.file(path).exists()) {
-                var content = secret ? Content.of(key) : Content.of(key.revealText());
-                ops.add(NeededOps.written(
-                        path,
-                        secret ? "0600" : "0644",
-                        path.startsWith(ControlPlaneFiles.FOLDER)
-                                ? DefinedFiles.withoutDigest(content, fleet)
-                                : content));
-            }
-        });
+        var ops = new ArrayList<>(written(restore, path -> !seen.file(path).exists(), fleet));
         // An apiserver that cannot read the restored Secrets does not become ready.
         var encrypting = cluster.kubeadm().encryptionKeys().isEmpty() || !restore.swaps()
                 ? List.<String>of()

@@ -1,21 +1,29 @@
 package io.kha.internal.recipe.restore;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Host;
+import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.removal.NodesDeleted;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Deletes the backup's nodes whose hosts are gone or were installed anew. They look Ready, so no host could join under their names. */
+/** Deletes the backup's nodes whose hosts are gone or were installed anew. They look Ready, so no host could join under their names. Lifts kha's cordons from the others. */
 final class RestoredNodesDeleted extends FixedReadsStep {
+    private static final Content UNCORDON = Content.of("{\"metadata\": {\"annotations\": {\"" + DrainsPaced.CORDONED
+            + "\": null, \"" + NodeRoles.READY_BEFORE + "\": null}}, \"spec\": {\"unschedulable\": null}}");
+
     private final Restore restore;
 
     RestoredNodesDeleted(Restore restore) {
@@ -25,8 +33,9 @@ final class RestoredNodesDeleted extends FixedReadsStep {
 
     private List<Host> lost(Fleet fleet) {
         var kept = Stream.concat(Where.nodes(fleet.cluster()).stream(), fleet.cluster().leaving().stream())
-                .filter(host -> !fleet.answers(host)
-                        || fleet.seen(host).get(Roles.KUBELET).exists())
+                .filter(host -> fleet.answers(host)
+                        ? fleet.seen(host).get(Roles.KUBELET).exists()
+                        : restore.backup().isEmpty() || !fleet.cluster().leaving().contains(host))
                 .map(Host::name)
                 .toList();
         var defined = Where.nodes(fleet.cluster()).stream().map(Host::name).toList();
@@ -43,14 +52,27 @@ final class RestoredNodesDeleted extends FixedReadsStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var there = ApiLists.items(fleet, ApiLists.NODES).stream()
-                .map(ApiLists::name)
-                .toList();
-        return NodesDeleted.delete(lost(fleet).stream().filter(host -> there.contains(host.name())));
+        var there = ApiLists.nodes(fleet);
+        return decide(
+                fleet,
+                there::containsKey,
+                name -> there.getOrDefault(name, MissingNode.getInstance())
+                        .at("/metadata/annotations")
+                        .has(DrainsPaced.CORDONED));
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return NodesDeleted.delete(lost(fleet).stream());
+        return decide(fleet, name -> true, name -> true);
+    }
+
+    private Decision decide(Fleet fleet, Predicate<String> exists, Predicate<String> cordoned) {
+        var deleted = lost(fleet).stream().filter(host -> exists.test(host.name())).map(NodesDeleted::deletion);
+        // The drain that the backup caught may have ended since, and then no host knows of it.
+        var uncordoned = FormerCluster.nodes(fleet).stream()
+                .filter(host -> restore.kind() == Restore.Kind.RESTORE && cordoned.test(host.name()))
+                .map(host -> ApiLists.merge(
+                        "take kha's cordon away from " + host, ApiLists.node(host).path(), UNCORDON, ApiLists.NODES));
+        return Decision.of("the backup has nodes of lost hosts, or kha's cordons", Stream.concat(deleted, uncordoned).toList());
     }
 }

@@ -4,10 +4,8 @@ import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.state.ControlPlane;
-import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
-import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
 
@@ -27,16 +25,5 @@ final class StackedRestore {
         return members.isEmpty() ? ControlPlane.firstMaster(fleet).stream().toList() : members;
     }
 
-    /** Refuses a master that is half made: a restore could neither stop and start its member nor have it join. */
-    static void refuseHalfMade(Seen master, RestoreReasons reasons, String reset) {
-        var joined = Roles.isMaster(master);
-        var anew = "install " + master.host() + " anew; or " + reset;
-        if (joined && !master.get(StackedEtcd.MANIFEST).exists()) {
-            reasons.addWiping(
-                    master.host() + " lacks " + StackedEtcd.MANIFEST.path(),
-                    "put the file back (after an upgrade a copy is in /etc/kubernetes/tmp); or " + anew);
-        } else if (!joined && master.get(StackedEtcd.MANIFEST).exists()) {
-            reasons.addWiping(master.host() + " has etcd's static pod, but kubeadm has not finished there", anew);
-        }
-    }
+    
 }

@@ -84,8 +84,10 @@ final class UndoObstacles {
                 reasons.addWiping(
                         "these hosts have joined since the restore began, or are masters without the former data: "
                                 + later,
-                        "make these hosts bare first: a worker by " + Remedy.RESET_HOSTS.in(fleet)
-                                + ", a master by installing it anew; or switch such a worker off, and take it out of the definition");
+                        later.stream().anyMatch(cluster.masters()::contains)
+                                ? otherWay(fleet)
+                                : "make these hosts bare first by " + Remedy.RESET_HOSTS.in(fleet)
+                                        + "; or switch them off, and take them out of the definition");
             }
         }
         return reasons.refusal("restore", undoes ? "the restore cannot be undone" : "the restore cannot be given up");
@@ -134,6 +136,6 @@ final class UndoObstacles {
     }
 
     private static String otherWay(Fleet fleet) {
-        return "go on with the restore, or restore another backup, by " + Remedy.RESTORE.in(fleet);
+        return "go on with the restore, or restore another backup or the snapshot that a master kept before it, by " + Remedy.RESTORE.in(fleet);
     }
 }

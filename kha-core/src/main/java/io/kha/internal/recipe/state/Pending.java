@@ -19,9 +19,11 @@ import io.kha.transport.Engine;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares what a host runs with the definition, for steps that behave differently while an upgrade or a move is pending. */
@@ -41,8 +43,8 @@ public final class Pending {
     public static final List<Read.File> DOCUMENTS =
             List.of(Read.text(Names.INIT_DOCUMENT), Read.text(Names.JOIN_DOCUMENT));
 
-    /** The name of the last update that the host has had. */
-    public static final Read.File LAST_UPDATE = Read.text(Notes.UPDATED);
+    /** The names of the updates that the host has had. Earlier releases know only the last, and compare its whole file. */
+    public static final List<Read.File> UPDATES = List.of(Read.text(Notes.EARLIER_UPDATES), Read.text(Notes.UPDATED));
 
     private Pending() {}
 
@@ -135,14 +137,23 @@ public final class Pending {
 
     /** The name of the update that the host has not had yet. */
     public static Optional<String> hostUpdate(Seen seen, Cluster cluster) {
-        return cluster.maintenance().hostUpdate().filter(name -> !seen.text(Pending.LAST_UPDATE.path())
-                .equals(name + "\n"));
+        return cluster.maintenance().hostUpdate().filter(name -> updates(seen).noneMatch(name::equals));
+    }
+
+    private static Stream<String> updates(Seen seen) {
+        return UPDATES.stream().flatMap(file -> seen.text(file.path()).lines()).distinct();
     }
 
     /** Notes on a host that it has had an update. */
-    public static List<Op> hostUpdateDone(Cluster cluster) {
-        return cluster.maintenance().hostUpdate().stream()
-                .<Op>map(name -> NeededOps.written(Pending.LAST_UPDATE.path(), "0644", Content.of(name + "\n")))
-                .toList();
+    public static List<Op> hostUpdateDone(Seen seen, Cluster cluster) {
+        var ops = new ArrayList<Op>();
+        cluster.maintenance().hostUpdate().ifPresent(name -> {
+            var earlier = updates(seen).map(each -> each + "\n").collect(Collectors.joining());
+            if (!earlier.isEmpty()) {
+                ops.addAll(NeededOps.text(seen, Notes.EARLIER_UPDATES, earlier));
+            }
+            ops.add(NeededOps.written(Notes.UPDATED, "0644", Content.of(name + "\n")));
+        });
+        return ops;
     }
 }

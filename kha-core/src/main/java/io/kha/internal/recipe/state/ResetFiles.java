@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.state;
 
 import io.kha.internal.recipe.base.Names;
-import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.EtcdGuard;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.Keepalived;
@@ -85,17 +84,22 @@ public final class ResetFiles {
         return SYSTEMD + unit + ".d/*kha*.conf";
     }
 
+    /** A path with stars as a regular expression. */
+    public static String regex(String pattern) {
+        return pattern.replaceAll("[.+(){}$|?]", "\\\\$0").replace("*", "[^/]*");
+    }
+
     /** The lists as arrays of bash. */
-    static String arrays() {
-        return array("of_data", DATA)
+    static String arrays(List<String> data, List<String> files, List<String> notes) {
+        return array("of_data", data)
                 + array("own_units", UNITS)
                 + array("marked_units", MARKED_UNITS)
                 + array("marked_settings", MARKED_SETTINGS)
                 + array("package_drop_ins", PACKAGE_DROP_INS)
-                + array("own_files", FILES)
+                + array("own_files", files)
                 + array("links", LINKS)
                 + array("lasting", LASTING)
-                + array("notes", Notes.OF_THE_CLUSTER);
+                + array("notes", notes);
     }
 
     private static String array(String name, List<String> paths) {

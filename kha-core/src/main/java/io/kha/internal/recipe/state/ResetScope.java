@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.ScriptText;
@@ -27,18 +28,27 @@ import java.util.stream.Collectors;
  * @param lines each a word and a path
  */
 public record ResetScope(Host host, List<String> lines) {
-    public static final String FUNCTIONS = ResetFiles.arrays() + ScriptText.of("reset-scope");
+    public static final String FUNCTIONS = ResetFiles.arrays(ResetFiles.DATA, ResetFiles.FILES, Notes.OF_THE_CLUSTER) + ScriptText.of("reset-scope");
 
     private static final String SURVEY = "set -euo pipefail; export LC_ALL=C\n" + FUNCTIONS + "survey \"$1\"";
 
     public static Read.Command read(Cluster cluster) {
-        var argv = List.of("bash", "-c", SURVEY, "reset-scope", cluster.etcd().dataDir());
+        return read(cluster, FUNCTIONS);
+    }
+
+    private static Read.Command read(Cluster cluster, String functions) {
+        var argv = List.of("bash", "-c", SURVEY.replace(FUNCTIONS, functions), "reset-scope", cluster.etcd().dataDir());
         return new Read.Command(argv, Duration.ofMinutes(3)); // its work grows with the mounts
     }
 
     public static ResetScope of(Seen seen, Cluster cluster) {
+        return of(seen, cluster, FUNCTIONS);
+    }
+
+    /** The same for a reset with other lists of files. */
+    public static ResetScope of(Seen seen, Cluster cluster, String functions) {
         return new ResetScope(
-                seen.host(), CommandOutput.of(seen, read(cluster)).lines().toList());
+                seen.host(), CommandOutput.of(seen, read(cluster, functions)).lines().toList());
     }
 
     /** The paths of one kind; empty if there are none. */

@@ -51,7 +51,7 @@ public final class RollingHostUpdate extends DrainingStep {
             ops.addAll(NewHostUpdated.update(seen, cluster));
             ops.addAll(others);
             ops.add(HostScript.of(Reboot.SCRIPT, name.get()).attached(Duration.ofMinutes(3), Map.of()));
-            ops.addAll(Pending.hostUpdateDone(cluster));
+            ops.addAll(Pending.hostUpdateDone(seen, cluster));
         }
         if (votes) {
             ops.add(member.awaitHealthy());

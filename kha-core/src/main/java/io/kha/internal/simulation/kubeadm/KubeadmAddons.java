@@ -22,7 +22,7 @@ public record KubeadmAddons(SimulatedHost host, ApiObjects objects) {
         this(host, ApiServers.objects(host));
     }
 
-    private ObjectNode stored() {
+    public ObjectNode stored() {
         var map = objects.get(CONFIG);
         return map == null
                 ? Json.object()

@@ -80,6 +80,14 @@ record ChangeScripts(SimulatedHost host) {
         }
     }
 
+    void restoreConfig(byte[] script, String version) {
+        var addons = new KubeadmAddons(host);
+        if (!addons.stored().path("kubernetesVersion").asText().equals(version)) {
+            addons.upload(document(script, "ClusterConfiguration"));
+            addons.setImage("kube-proxy");
+        }
+    }
+
     /** Stores a document of the script's in kubeadm's ConfigMap. */
     void upload(byte[] script, String kind, String configMap, String key) {
         upload(document(printed(script, "documents").orElseThrow(), kind), configMap, key);

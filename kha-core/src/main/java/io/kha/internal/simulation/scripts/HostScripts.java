@@ -117,11 +117,12 @@ final class HostScripts implements Program {
                     "rotate-tokens",
                     "restart-pod",
                     "node-moved",
-                    "restore-config",
                     "restore-watchers",
                     "rewrite-secrets" -> ApiServers.objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
             case "sysctl-back" -> HostParts.of(host).kernel.setBack(arguments);
+            case "restore-config" -> new ChangeScripts(host).restoreConfig(input, arguments.get(1));
+            case "rebuild" -> ResetScript.rebuild(host, arguments, new String(input, StandardCharsets.UTF_8));
             case "reset" -> ResetScript.run(host, arguments);
             case "etcd-flags" -> new ChangeScripts(host).manifest(input, "etcd");
             case "etcd-patches" -> new ChangeScripts(host).patchEtcd(input);

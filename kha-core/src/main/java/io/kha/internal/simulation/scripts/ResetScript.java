@@ -3,16 +3,22 @@ package io.kha.internal.simulation.scripts;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ResetFiles;
+import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.host.Trust;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +60,30 @@ final class ResetScript {
                 .anyMatch(line -> line.startsWith("mount ") || line.startsWith("absent ") && arguments.size() == 3)) {
             throw new OpFailure(1, "nothing was deleted: " + found);
         }
-        var going = going(host, arguments.get(0));
+        wipe(host, going(host, arguments.get(0)), found);
+    }
+
+    /** {@code rebuild DATA KEPT ..}. The script's text has its list of files. */
+    static void rebuild(SimulatedHost host, List<String> arguments, String script) {
+        var data = arguments.get(0);
+        var kept = arguments.get(1);
+        HostParts.of(host).files.mkdir(kept, "0700", "root:root");
+        if (!host.file(kept + "/pki").exists()) {
+            host.below(PkiFiles.USUAL).stream()
+                    .filter(path -> host.file(path).isFile())
+                    .forEach(path -> host.write(path.replace("/etc/kubernetes", kept), "0600", "root:root", host.text(path).getBytes(StandardCharsets.UTF_8)));
+        }
+        Lists.concat(host.below("/root"), host.below("/home")).stream()
+                .filter(path -> path.endsWith("/.kube/config") && host.text(path).equals(host.text(Kubeconfig.ADMIN)))
+                .forEach(host::delete);
+        var files = Matches.of(Pattern.compile("(?m)^(?:own_files|notes)=\\((.*)\\)$"), script)
+                .flatMap(words -> Stream.of(words.replace("'", "").split(" ", -1)));
+        wipe(host, withUnits(host, files.toList()), survey(host, data).out());
+        RestoreScripts.move(host, data + "/member", kept + "/member");
+        host.delete(Notes.ETCD_FORMED);
+    }
+
+    private static void wipe(SimulatedHost host, List<String> going, String found) {
         for (var launch : HostParts.of(host).units.started()) {
             var unit = launch.name();
             if (unit.equals("kubelet.service") || going.contains("/etc/systemd/system/" + unit)) {
@@ -80,15 +109,18 @@ final class ResetScript {
     private static List<String> going(SimulatedHost host, String data) {
         var member = host.file(Notes.ETCD_FORMED).exists()
                 || host.file(Trust.PKI + "etcd/peer.crt").exists();
+        var ofData = ResetFiles.DATA.stream().filter(name -> member).map(name -> data + "/" + name);
+        return withUnits(host, Lists.concat(ofData.toList(), ResetFiles.FILES, Notes.OF_THE_CLUSTER));
+    }
+
+    private static List<String> withUnits(SimulatedHost host, List<String> files) {
         return Stream.of(
-                        ResetFiles.DATA.stream().filter(name -> member).map(name -> data + "/" + name),
                         expanded(host, ResetFiles.UNITS)
                                 .filter(unit -> host.file(unit).exists())
                                 .flatMap(unit -> Stream.of(unit, unit + ".d")),
                         Stream.concat(ResetFiles.MARKED_UNITS.stream(), ResetFiles.MARKED_SETTINGS.stream())
                                 .filter(path -> host.text(path).contains(UnitFiles.HEAD)),
-                        expanded(host, ResetFiles.FILES),
-                        expanded(host, Notes.OF_THE_CLUSTER))
+                        expanded(host, files))
                 .flatMap(paths -> paths)
                 .toList();
     }
@@ -98,7 +130,7 @@ final class ResetScript {
                 .flatMap(pattern -> pattern.contains("*")
                         ? host.below(pattern.substring(0, pattern.lastIndexOf('/'))).stream()
                                 .filter(path ->
-                                        path.matches(pattern.replace(".", "\\.").replace("*", "[^/]*")))
+                                        path.matches(ResetFiles.regex(pattern)))
                         : Stream.of(pattern));
     }
 

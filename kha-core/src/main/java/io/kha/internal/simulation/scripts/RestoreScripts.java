@@ -67,7 +67,7 @@ final class RestoreScripts {
     }
 
     /** Replaces a folder by another, if that exists. */
-    private static void move(SimulatedHost host, String from, String to) {
+    static void move(SimulatedHost host, String from, String to) {
         if (host.file(from).isFile()) {
             host.delete(from); // the file that keeps a container from starting
         }

@@ -1,0 +1,139 @@
+package io.kha.internal.recipe.restore;
+
+import io.kha.Loss;
+import io.kha.internal.model.IpFamily;
+import io.kha.internal.recipe.backup.BackupContents;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.certificates.KubectlUsers;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.node.KubernetesPresent;
+import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.RebuildFiles;
+import io.kha.internal.recipe.state.ResetScope;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.render.PodRoutes;
+import io.kha.internal.render.ScriptText;
+import io.kha.internal.step.Destructive;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Wipes a host that does not fit the backup, so that the later steps take it for a new one. Its etcd data and keys are put aside. A master
+ * has keys at every moment, by which a restore that is run again knows its cluster.
+ */
+final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructive {
+    /** The next rotation would skip the stages that these name. */
+    private static final List<String> ROTATION_MARKERS =
+            EnumSet.range(StepId.STAGE_CLUSTER_CA, StepId.STAGE_TIMER).stream()
+                    .map(step -> Notes.ROTATION + "-" + step.withoutGroup())
+                    .toList();
+
+    private final Restore restore;
+
+    HostRebuilt(Restore restore) {
+        super(StepId.RESTORE_REBUILT, "the host fits the backup, or is bare");
+        this.restore = restore;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.concat(
+                Ownership.READS,
+                List.of(Misfits.WIPING, Restore.NOTE, RotationNote.READ, Pending.UPGRADE.read(), KubernetesPresent.KUBELET),
+                Lists.concat(ROTATION_MARKERS, BackupContents.PATHS).stream().map(Read::file).toList());
+    }
+
+    private Optional<String> reason(Seen seen, Fleet fleet) {
+        var misfits = new Misfits(restore, fleet);
+        return misfits.mayRebuild() ? misfits.reason(seen.host()) : Optional.empty();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var reason = reason(seen, fleet);
+        if (reason.isEmpty()) {
+            return cluster.leaving().contains(seen.host()) || !new Misfits(restore, fleet).mayRebuild()
+                    ? Decision.satisfied()
+                    : Decision.of(
+                            "the restore ends a rotation",
+                            NeededOps.removed(seen, ROTATION_MARKERS.toArray(String[]::new)));
+        }
+        var files = RebuildFiles.of(cluster, OutsideAuthority.outside(cluster));
+        var id = Restore.ids(seen.text(Misfits.WIPING.path())).findFirst().orElse(restore.id());
+        var ops = new ArrayList<>(NeededOps.text(seen, Misfits.WIPING.path(), id + "\n"));
+        ops.add(wipe(id, files, seen, fleet));
+        if (cluster.masters().contains(seen.host())) {
+            var other = RestoredKeys.differing(restore, seen, cluster);
+            ops.addAll(RestoredKeys.written(
+                    restore, path -> other.contains(path) && BackupContents.PATHS.contains(path), fleet));
+        } else if (!OutsideAuthority.outside(cluster)) {
+            ops.addAll(NeededOps.removed(seen, BackupContents.PATHS.toArray(String[]::new)));
+        }
+        ops.add(new Op.Remove(Misfits.WIPING.path()));
+        return ResetScope.of(seen, cluster, files.functions())
+                .refusal()
+                .orElseGet(() -> Decision.change(reason.get(), ops));
+    }
+
+    private static Op wipe(String id, RebuildFiles files, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var makes = new HashMap<Read<?>, Object>();
+        makes.put(Read.file(Notes.REBUILT), RestoreSwap.FOLDER);
+        if (cluster.masters().contains(seen.host())) {
+            makes.put(new Read.Api("/"), Op.Unsettled.UNSETTLED);
+            makes.putAll(KubectlUsers.afterReset(seen, cluster));
+        }
+        if (cluster.etcdMembers().contains(seen.host())) {
+            var member = EtcdMember.of(seen.host(), fleet);
+            Stream.of(member.membersRead(), member.healthRead(), member.statusRead())
+                    .forEach(read -> makes.put(read, new CommandAnswer(1, "", "")));
+        }
+        return files.on(HostScript.of(
+                        "rebuild",
+                        cluster.etcd().dataDir(),
+                        Notes.REBUILT + "/" + id,
+                        String.valueOf(PodRoutes.PROTOCOL),
+                        IpFamily.podSubnets(cluster))
+                .using(files.functions() + "wipe() {\n" + ScriptText.of("reset") + "}\n")
+                .attached(Duration.ofHours(1), makes));
+    }
+
+    @Override
+    public List<Loss> losses(Seen seen, Fleet fleet) {
+        var host = seen.host().name();
+        return reason(seen, fleet).stream()
+                .map(why -> Loss.of(
+                        Loss.HOST,
+                        host,
+                        host,
+                        id(),
+                        "the host is wiped" + (fleet.cluster().leaving().contains(seen.host()) ? "" : " and joins again")
+                                + ", because " + why
+                                + ": its pods end without a drain, and their emptyDir volumes and node labels set by hand are lost"
+                                + (seen.file(Notes.ETCD_FORMED).exists()
+                                        ? "; its snapshots stay, and its etcd data and keys move to " + Notes.REBUILT
+                                        : "")))
+                .toList();
+    }
+}

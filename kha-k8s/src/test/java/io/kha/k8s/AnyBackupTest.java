@@ -1,0 +1,327 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Binaries;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Hardening;
+import io.kha.Host;
+import io.kha.KeptSnapshot;
+import io.kha.Kha;
+import io.kha.Loss;
+import io.kha.Plan;
+import io.kha.Rotation;
+import io.kha.Secret;
+import io.kha.SnapshotTimer;
+import io.kha.fixtures.Sample;
+import io.kha.testing.Fault;
+import io.kha.testing.SimulatedFleet;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Restores onto a cluster that has changed since its backup. */
+class AnyBackupTest {
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String OLD = "1.33.4";
+    private static final String NEW = "1.34.3";
+
+    private Cluster cluster = InitLayout.WRITTEN.with(c -> c.kubernetes(OLD).masters(hosts("m1 m2 m3")).workers(hosts("w1")));
+    private SimulatedFleet fleet;
+    private Kha kha;
+
+    @TempDir
+    Path folder;
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    private static List<Host> hosts(String names) {
+        return Stream.of(names.split(" "))
+                .map(name -> Host.of(name, name.replace("m", "10.0.0.1").replace("w", "10.0.0.2")))
+                .toList();
+    }
+
+    private void build() {
+        fleet = Built.fleet(cluster, hosts("m1 m2 m3 m4 m5 w1 w2"));
+        kha = Built.kha(fleet);
+    }
+
+    /** Makes a backup, and then an object that it lacks. */
+    private Backup backUp() {
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(cluster, backup);
+        assertEquals(201, fleet.ask("POST", MAPS, "application/json", "{metadata: {name: later}}").status());
+        fleet.advance(Duration.ofSeconds(1));
+        return backup;
+    }
+
+    private Cluster define(Consumer<Cluster.Builder> change) {
+        cluster = cluster.with(change);
+        return cluster;
+    }
+
+    private void apply(Consumer<Cluster.Builder> change) {
+        kha.apply(kha.plan(define(change))).orThrow();
+    }
+
+    private void off(String names) {
+        hosts(names).forEach(host -> fleet.crash(fleet.host(host.name())));
+        fleet.advance(Duration.ofMinutes(1));
+    }
+
+    private void stopAt(String host, String words, Plan plan) {
+        fleet.failAlways(
+                point -> point.host().equals(host) && point.op() != null && point.op().describe().contains(words),
+                Fault.exit(1, "stopped here"));
+        says(kha.apply(plan), "stopped here");
+        fleet.clearFailures();
+    }
+
+    private static void says(Object said, String words) {
+        assertTrue(said.toString().contains(words), said::toString);
+    }
+
+    private String get(String path) {
+        return fleet.ask("GET", path, "", "").body();
+    }
+
+    /** Applies a restore whose plan names the loss of just these hosts, and which does no maintenance. */
+    private void restores(Plan plan, String wiped) {
+        assertEquals(List.of(), plan.errors());
+        assertEquals(
+                wiped,
+                plan.destroys().stream()
+                        .filter(loss -> !loss.kind().equals(Loss.ETCD_DATA))
+                        .map(Loss::name)
+                        .collect(Collectors.joining(" ")));
+        fleet.forget();
+        kha.apply(plan).orThrow();
+        assertEquals(
+                List.of(),
+                fleet.log().stream().map(Object::toString).filter(Pattern.compile("script (drain|update|upgrade)").asPredicate()).toList());
+    }
+
+    private void isAsDefined(boolean hasLaterObject) {
+        assertEquals(hasLaterObject, fleet.ask("GET", MAPS + "/later", "", "").found());
+        var again = kha.plan(cluster);
+        assertTrue(again.errors().isEmpty() && again.steps().stream().allMatch(step -> step.id().equals("dns/spread")), again::summary);
+        // Simulated pods leave a node as soon as its kubelet stops, so both DNS pods may end on one.
+        assertEquals(
+                List.of(),
+                kha.verify(cluster).findings().stream().filter(it -> !it.what().startsWith("all DNS pods")).toList());
+    }
+
+    @Test
+    void anUpgradeIsRolledBackPastAHeldWorker_andForwardAgain() {
+        build();
+        var backup = backUp();
+        apply(c -> c.kubernetes(NEW).maintenance(m -> m.holdWorkers(true)));
+        off("m2");
+        apply(c -> c.masters(hosts("m1 m3 m4")).leaving(hosts("m2")).workers(hosts("w1 w2")));
+        says(kha.restore(cluster, backup).errors().get(0).remedy(), OLD);
+        fleet.host("w1").write("/var/lib/kubelet/pods/web/data", "kept");
+        fleet.host("m1").write("/etc/kubernetes/cloud.conf", "kept");
+
+        restores(kha.restore(define(c -> c.kubernetes(OLD)), backup), "m1 m3 m4 w2");
+        define(c -> c.leaving(List.of()));
+        isAsDefined(false);
+        assertEquals("kept", fleet.host("w1").text("/var/lib/kubelet/pods/web/data"));
+        assertEquals("kept", fleet.host("m1").text("/etc/kubernetes/cloud.conf"));
+        says(fleet.host("m4").below("/var/lib/kha/restore-kept"), "/member/kha-identity");
+
+        var present = kha.snapshots(cluster).stream().filter(it -> it.name().contains("restore")).findFirst().orElseThrow();
+        restores(kha.restore(define(c -> c.kubernetes(NEW)), present), "m1 m3 m4");
+        assertTrue(fleet.ask("GET", MAPS + "/later", "", "").found());
+    }
+
+    @Test
+    void aRollBackToAKeptSnapshotGoesOnWhereverTheControllerDies() {
+        build();
+        apply(c -> c.kubernetes(NEW));
+        backUp();
+        define(c -> c.kubernetes(OLD));
+        var before = kha.snapshots(cluster).get(0);
+        int stride = Sample.stride(40);
+        // A run repeats some work of the one before, so each gets further.
+        for (int effects = 1 + Sample.offset(stride); diesAfter(effects, before); effects += stride) {
+            says(kha.snapshots(cluster), before.name());
+            fleet.advance(Duration.ofSeconds(5));
+        }
+        isAsDefined(false);
+        says(kha.snapshots(cluster), "-restore-");
+    }
+
+    private boolean diesAfter(int effects, KeptSnapshot snapshot) {
+        var left = new AtomicInteger(effects);
+        var controller = new Effects[1];
+        controller[0] = new Effects(fleet, moment -> {
+            if (moment.done() && left.decrementAndGet() == 0) {
+                throw controller[0].die();
+            }
+        });
+        try (var dying = Kha.over(controller[0], o -> o.executor(Runnable::run))) {
+            dying.apply(dying.restore(cluster, snapshot)).orThrow();
+            return false;
+        } catch (Effects.Died e) {
+            return true;
+        }
+    }
+
+    @Test
+    void aFailedUpgradeIsRolledBack_andNoOtherPlanBuildsOnWipedMasters() {
+        build();
+        var backup = backUp();
+        var upgraded = cluster.with(c -> c.kubernetes(NEW));
+        stopAt("m2", "kubeadm upgrade", kha.plan(upgraded));
+        stopAt("m2", "script rebuild", kha.restore(cluster, backup));
+        says(kha.plan(upgraded).errors(), "a restore was begun");
+        restores(kha.restore(cluster, backup), "m2");
+        isAsDefined(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OLD, NEW})
+    void theDataOfAHalfDoneUpgradeIsRestoredOntoAnOldSurvivorAndNewMasters(String version) {
+        build();
+        stopAt("m2", "kubeadm upgrade", kha.plan(define(c -> c.kubernetes(NEW))));
+        var backup = backUp();
+        off("m1 m2");
+        if (version.equals(OLD)) {
+            backup = Backup.at(folder.resolve("survivor"));
+            kha.backup(cluster, backup, "m3");
+        }
+        define(c -> c.kubernetes(version).masters(hosts("m3 m4 m5")).leaving(hosts("m1 m2")));
+        restores(kha.restore(cluster, backup), version.equals(OLD) ? "" : "m3");
+        says(fleet.host("m5").text("/etc/kubernetes/manifests/kube-apiserver.yaml"), version);
+    }
+
+    @Test
+    void aBackupOfAnotherPatchReleaseNeedsNoRebuild() {
+        build();
+        var backup = backUp();
+        apply(c -> c.kubernetes("1.33.5"));
+        restores(kha.restore(cluster, backup), "");
+        isAsDefined(false);
+        says(get("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy"), "v1.33.5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aTimersSnapshotIsRestoredAfterStagesOfARotation(int stages) {
+        define(c -> c.masters(hosts("m1"))
+                .kubeadm(k -> k.kubectlUsers("root"))
+                .maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
+        build();
+        var snapshot = kha.snapshots(cluster).get(0);
+        backUp();
+        var ca = fleet.host("w1").text("/etc/kubernetes/pki/ca.crt");
+        Stream.of(Rotation.values())
+                .limit(stages)
+                .forEach(stage -> kha.apply(kha.rotate(cluster, stage, Rotation.Key.values())).orThrow());
+        stopAt("m1", "restore-prepare", kha.restore(cluster, snapshot));
+        restores(kha.restore(cluster, snapshot), "");
+        isAsDefined(false);
+        assertEquals(ca, fleet.host("w1").text("/etc/kubernetes/pki/ca.crt"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"external", "binaries", "hardened"})
+    void otherLayoutsAreRebuiltToo(String layout) {
+        define(c -> c.masters(hosts("m1")).endpoint(Endpoint.vip("10.0.0.80")).network(Cni.bridge("10.244.0.0/16")));
+        define(c -> {
+            switch (layout) {
+                case "external" -> c.etcd(Etcd.external());
+                case "binaries" -> c.kubernetes("1.36.2").etcd(Etcd.external()).programs(Built.PROGRAMS).binaries(Binaries.units());
+                default -> c.hardening(Hardening.cis()).kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "=")));
+            }
+        });
+        build();
+        var backup = backUp();
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values())).orThrow();
+        restores(kha.restore(cluster, backup), "m1 w1");
+        isAsDefined(false);
+    }
+
+    @Test
+    void aLeavingMasterThatRunsIsWiped_andTheNextPlanResetsIt() {
+        build();
+        var backup = backUp();
+        restores(kha.restore(define(c -> c.masters(hosts("m1 m2 m4")).leaving(hosts("m3"))), backup), "m3");
+        apply(c -> {});
+        assertEquals(List.of(), fleet.host("m3").below("/var/lib/kha/restore-kept"));
+        define(c -> c.leaving(List.of()));
+        isAsDefined(false);
+    }
+
+    @Test
+    void aRestoreLiftsKhasCordonAndUpdatesNothing_andNoUpdateIsRepeated() {
+        build();
+        stopAt("w1", "script update", kha.plan(define(c -> c.maintenance(m -> m.hostUpdate("january")))));
+        var backup = backUp();
+        says(get("/api/v1/nodes/w1"), "unschedulable");
+        apply(c -> {});
+        restores(kha.restore(define(c -> c.maintenance(m -> m.hostUpdate("february"))), backup), "");
+        assertFalse(get("/api/v1/nodes/w1").contains("unschedulable"));
+        apply(c -> {});
+        define(c -> c.maintenance(m -> m.hostUpdate("january")));
+        isAsDefined(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rebuilt", "reset without masters", "reset without a quorum", "reset later"})
+    void aWorkerThatJoinedAfterTheBackupNeedsNoApi(String way) {
+        build();
+        var backup = backUp();
+        apply(c -> c.workers(hosts("w1 w2")));
+        off(way.endsWith("quorum") ? "m1 m2" : "m1 m2 m3");
+        if (way.startsWith("reset without")) {
+            var reset = kha.resetHosts(cluster, "w2");
+            says(reset.problems(), "not drained");
+            kha.apply(reset).orThrow();
+            assertFalse(fleet.host("w2").file("/etc/kubernetes/kubelet.conf").exists());
+            return;
+        }
+        define(c -> c.masters(hosts("m4")));
+        if (way.equals("rebuilt")) {
+            restores(kha.restore(cluster, backup), "w2");
+        } else {
+            restores(kha.restore(cluster.with(c -> c.workers(hosts("w1"))), backup), "");
+            var reset = kha.resetHosts(cluster, "w2");
+            says(reset.destroys(), "without a drain");
+            kha.apply(reset).orThrow();
+            apply(c -> {});
+        }
+        isAsDefined(false);
+    }
+
+    @Test
+    void theStagesOfAnUpgradeSpareItsFirstSnapshot() {
+        define(c -> c.masters(hosts("m1")));
+        build();
+        for (var stage : kha.stages(cluster.with(c -> c.kubernetes("1.37.2")))) {
+            kha.apply(kha.plan(stage)).orThrow();
+            fleet.advance(Duration.ofDays(7));
+        }
+        assertEquals(3, kha.snapshots(cluster).size());
+        says(kha.snapshots(cluster), "upgrade-to-1.34");
+    }
+}
