@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds files that merge well, but hardly as their author meant: above all, a cluster with the hosts or the name of another. */
+/** Finds files that merge well, but hardly as their author meant: above all, a cluster with the hosts, keys or name of another. */
 record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
-    private static final Pattern ADDRESSES = Pattern.compile(
+    private static final Pattern NOT_INHERITED = Pattern.compile(
             "masters|workers|leaving|pools\\[\\d+]\\.hosts|etcd\\.(members|existing\\.endpoints)|endpoint\\.(vip|existing)"
-                    + "|ssh\\.inventory");
+                    + "|ssh\\.inventory|outForRepair|pki\\.\\w+Ca|kubeadm\\.encryptionKeys");
 
     void check(Value.Fields merged) {
         // Terraform prints {} where it has no state.
@@ -36,7 +36,7 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
             var theirs = documents.subList(0, last + 1).stream()
                     .map(it -> it.position().layer())
                     .toList();
-            addresses(merged)
+            ofOneCluster(merged)
                     .filter(value -> theirs.contains(value.position().layer()))
                     .forEach(value -> context.error(
                             value,
@@ -91,12 +91,12 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
         return Shown.quoted(Overlay.text(documents.get(document), "name"));
     }
 
-    private static Stream<Value> addresses(Value value) {
+    private static Stream<Value> ofOneCluster(Value value) {
         var parts = value instanceof Value.Fields mapping
                 ? mapping.fields().values()
                 : value instanceof Value.Items list ? list.items() : List.<Value>of();
-        return ADDRESSES.matcher(value.where()).matches()
+        return NOT_INHERITED.matcher(value.where()).matches()
                 ? Stream.of(value).filter(it -> it instanceof Value.Scalar ? !it.isEmpty() : !parts.isEmpty())
-                : parts.stream().flatMap(LayerMistakes::addresses);
+                : parts.stream().flatMap(LayerMistakes::ofOneCluster);
     }
 }

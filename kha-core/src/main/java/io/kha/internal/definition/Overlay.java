@@ -16,6 +16,8 @@ record Overlay(ReadContext context) {
         for (var later : documents.subList(1, documents.size())) {
             all = new Overlay(context).merged(all, later, shape);
         }
+        all = context.placed(all, ""); // a copy, whose lists can be changed
+        new LeavingHosts(documents, context).move(all);
         context.forgetPositions();
         return (Value.Fields) context.placed(all, "");
     }
