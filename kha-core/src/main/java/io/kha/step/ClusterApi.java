@@ -10,6 +10,7 @@ import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.PodSubnetPlaced;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.model.ReleaseWorkloads;
+import io.kha.internal.recipe.workloads.RepairExcuse;
 import io.kha.internal.releases.KubeProxyFlags;
 import io.kha.internal.render.Flannel;
 import io.kha.transport.Connection;
@@ -62,6 +63,15 @@ public interface ClusterApi {
      */
     static Optional<List<String>> lacking(Op.AwaitCondition wait, String list) {
         return ObjectConditions.lacking(wait, list);
+    }
+
+    /**
+     * The same, but an add-on's rollout does not wait for pods that need a node which is out for repair.
+     *
+     * @param get returns the API's answer to a GET of a path, or an empty text
+     */
+    static Optional<List<String>> lacking(Op.AwaitCondition wait, String list, UnaryOperator<String> get) {
+        return ObjectConditions.lacking(wait, list, new RepairExcuse(wait, get)::covers);
     }
 
     /**

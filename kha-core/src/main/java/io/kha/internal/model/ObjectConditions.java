@@ -8,6 +8,7 @@ import io.kha.transport.Op;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -36,6 +37,12 @@ public final class ObjectConditions {
 
     /** A line for each object that lacks the condition; empty for other conditions. Shows no content: the list may have Secrets. */
     public static Optional<List<String>> lacking(Op.AwaitCondition wait, String answer) {
+        return lacking(wait, answer, (kind, workload) -> false);
+    }
+
+    /** The same without the rollouts of excused workloads, which are tested with their kind. */
+    public static Optional<List<String>> lacking(
+            Op.AwaitCondition wait, String answer, BiPredicate<String, JsonNode> excused) {
         var condition = wait.condition();
         if (condition.equals(SERVED)) {
             var served = JsonTrees.orMissing(answer).findValuesAsText("kind");
@@ -63,8 +70,9 @@ public final class ObjectConditions {
         if (condition.equals(ReadyWorkloads.CONDITION)) {
             return Optional.of(ReadyWorkloads.lacking(wait, list));
         }
+        var kind = list.path("kind").asText().replaceFirst("List$", "");
         if (condition.equals(ReleaseWorkloads.CONDITION)) {
-            return Optional.of(ReleaseWorkloads.lacking(wait, Lists.stream(list.path("items"))));
+            return Optional.of(ReleaseWorkloads.lacking(wait, Lists.stream(list.path("items")), excused));
         }
         if (condition.equals(NetworkWorkloads.CONDITION)) {
             return Optional.of(NetworkWorkloads.lacking(wait, Lists.stream(list.path("items"))));
@@ -83,7 +91,7 @@ public final class ObjectConditions {
         }
         var uids = Set.copyOf(wait.names());
         Function<JsonNode, String> lack = condition.equals(ROLLED_OUT)
-                ? object -> rollout(list.path("kind").asText(), object)
+                ? object -> rollout(kind + "List", object)
                 : condition.equals(GONE)
                         ? object -> uids.contains(object.at("/metadata/uid").asText()) ? "still exists" : ""
                         : object -> condition.equals(
@@ -91,7 +99,7 @@ public final class ObjectConditions {
                                 ? ""
                                 : "has another ca.crt";
         return Optional.of(Lists.stream(list.path("items"))
-                .filter(object -> !lack.apply(object).isEmpty())
+                .filter(object -> !lack.apply(object).isEmpty() && !excused.test(kind, object))
                 .map(object -> name(object) + ": " + lack.apply(object))
                 .toList());
     }

@@ -6,6 +6,7 @@ import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** The wait until the workloads of a Helm release have replaced their pods. It knows them by the annotations that Helm gives them. */
@@ -27,7 +28,8 @@ public final class ReleaseWorkloads {
     }
 
     /** A line for each workload that lacks pods, in the form that {@link ReadyWorkloads#explained} takes. */
-    public static List<String> lacking(Op.AwaitCondition wait, Stream<JsonNode> workloads) {
+    public static List<String> lacking(
+            Op.AwaitCondition wait, Stream<JsonNode> workloads, BiPredicate<String, JsonNode> excused) {
         var kind = wait.names().get(2);
         var lines = new ArrayList<String>();
         workloads.forEach(workload -> {
@@ -40,7 +42,8 @@ public final class ReleaseWorkloads {
             var lack = ObjectConditions.rollout(kind + "List", workload);
             if (release.equals(wait.names().subList(0, 2))
                     && !metadata.hasNonNull("deletionTimestamp")
-                    && !lack.isEmpty()) {
+                    && !lack.isEmpty()
+                    && !excused.test(kind, workload)) {
                 lines.add(metadata.path("namespace").asText() + "/" + kind + "/"
                         + metadata.path("name").asText() + ": " + lack + ReadyWorkloads.refusal(workload));
             }

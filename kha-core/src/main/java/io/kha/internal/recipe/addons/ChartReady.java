@@ -9,8 +9,10 @@ import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.ReleaseWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.workloads.RepairExcuse;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -72,8 +74,27 @@ final class ChartReady extends NamedStep {
 
     /** A line for each workload of a release that lacks pods. */
     static List<String> lacking(Chart chart, Fleet fleet) {
+        return lacking(waits(chart), fleet);
+    }
+
+    /** The same without those that only lack a node which is out for repair. */
+    static List<String> unexcused(Chart chart, Fleet fleet) {
+        return lacking(excusing(chart, fleet), fleet);
+    }
+
+    private static List<String> lacking(List<Op.AwaitCondition> waits, Fleet fleet) {
+        return waits.stream()
+                .map(wait -> ReleaseWorkloads.lacking(
+                        wait,
+                        workloads(fleet, wait.path()).stream(),
+                        new RepairExcuse(wait, RepairWaits.answers(fleet))::covers))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Op.AwaitCondition> excusing(Chart chart, Fleet fleet) {
         return waits(chart).stream()
-                .flatMap(wait -> ReleaseWorkloads.lacking(wait, workloads(fleet, wait.path()).stream()).stream())
+                .map(wait -> RepairWaits.excusing(wait, fleet.cluster()))
                 .toList();
     }
 
@@ -83,13 +104,9 @@ final class ChartReady extends NamedStep {
                 .toList();
     }
 
-    private static boolean allAnswer(Fleet fleet) {
-        return fleet.cluster().hosts().stream().allMatch(fleet::answers);
-    }
-
-    /** Whether new pods can be waited for: no host is absent, and no node waits for a cloud's controller. */
+    /** Whether new pods can be waited for: no host is absent but for a repair, and no node waits for a cloud's controller. */
     static boolean nodesTakePods(Fleet fleet) {
-        return allAnswer(fleet)
+        return RepairWaits.othersAnswer(fleet)
                 && (fleet.cluster().cloudProvider().isEmpty()
                         || Where.nodes(fleet.cluster()).stream()
                                 .map(Host::name)
@@ -98,7 +115,9 @@ final class ChartReady extends NamedStep {
     }
 
     static List<Read<?>> reads(Cluster cluster) {
-        return cluster.cloudProvider().isEmpty() ? READS : Lists.with(READS, ApiLists.NODES);
+        return Lists.concat(
+                cluster.cloudProvider().isEmpty() ? READS : Lists.with(READS, ApiLists.NODES),
+                RepairWaits.reads(cluster));
     }
 
     @Override
@@ -112,20 +131,20 @@ final class ChartReady extends NamedStep {
             return Decision.satisfied();
         }
         boolean due = ChartState.difference(chart, fleet).isPresent();
-        var lacking = due ? List.of("after Helm has run") : lacking(chart, fleet);
+        var lacking = due ? List.of("after Helm has run") : unexcused(chart, fleet);
         var taken = restoring ? Optional.<Decision>empty() : ChartPorts.refusal(chart, fleet);
         if (taken.isPresent()) {
             return taken.get();
         }
         return lacking.isEmpty() || !chart.waits() || !nodesTakePods(fleet)
                 ? Decision.satisfied()
-                : Decision.change(String.join("; ", lacking), List.copyOf(waits(chart)));
+                : Decision.change(String.join("; ", lacking), List.copyOf(excusing(chart, fleet)));
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return chart.waits() && allAnswer(fleet)
-                ? Decision.change("decided during the apply", List.copyOf(waits(chart)))
+        return chart.waits() && RepairWaits.othersAnswer(fleet)
+                ? Decision.change("decided during the apply", List.copyOf(excusing(chart, fleet)))
                 : Decision.satisfied();
     }
 }

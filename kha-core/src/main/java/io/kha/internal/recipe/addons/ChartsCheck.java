@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.step.LiveObjects;
 import io.kha.internal.step.ObjectChanges;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.RepairWaits;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -57,14 +58,15 @@ public final class ChartsCheck extends NamedCheck {
             } else {
                 findings.add(error("", about + "it is not deployed, or lacks objects", remedy));
             }
-            boolean repair = !fleet.cluster().outForRepair().isEmpty(); // which may or may not be the cause
-            if (!repair && !ChartReady.nodesTakePods(fleet)) {
+            if (!ChartReady.nodesTakePods(fleet)) {
                 continue; // other checks tell why
             }
+            var unexcused = ChartReady.unexcused(chart, fleet);
             for (var what : ChartReady.lacking(chart, fleet)) {
                 var look = "run `kubectl -n " + what.replaceFirst("(?s)/.*", "") + " describe pods`";
-                findings.add(
-                        chart.waits() && !repair ? error("", about + what, look) : warning("", about + what, look));
+                boolean excused = !unexcused.contains(what);
+                var text = about + what + (excused ? RepairWaits.EXCUSE : "");
+                findings.add(chart.waits() && !excused ? error("", text, look) : warning("", text, look));
             }
         }
         return findings;

@@ -31,7 +31,7 @@ public final class Releases {
 
     /** Whether new pods can be waited for. It needs the list of nodes if the cluster has a cloud provider. */
     public static boolean nodesTakePods(Fleet fleet) {
-        return ChartReady.nodesTakePods(fleet);
+        return fleet.cluster().outForRepair().isEmpty() && ChartReady.nodesTakePods(fleet);
     }
 
     /** The objects of the revision that is deployed, as YAML documents; empty if there is none. */

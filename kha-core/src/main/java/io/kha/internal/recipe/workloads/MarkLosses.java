@@ -66,7 +66,7 @@ public record MarkLosses(Host host, JsonNode before, JsonNode after, List<Taint>
         return fit.test(before) && !fit.test(after);
     }
 
-    private static boolean fits(JsonNode pod, JsonNode node) {
+    static boolean fits(JsonNode pod, JsonNode node) {
         var required = pod.at("/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution");
         return Budgets.hasLabels(pod.at("/spec/nodeSelector"), node)
                 && (!required.isObject() || selects(required.path("nodeSelectorTerms"), node));

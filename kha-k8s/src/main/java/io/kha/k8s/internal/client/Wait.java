@@ -98,7 +98,7 @@ public final class Wait {
                 return new Look("GET " + op.path() + " answered " + answer.status() + " "
                         + Doc.parse(answer.body()).text("message"));
             }
-            return ClusterApi.lacking(op, answer.body())
+            return ClusterApi.lacking(op, answer.body(), this::body)
                     .map(lines -> new Look(lines, List.of()))
                     .orElseGet(() -> {
                         var items = Doc.parse(answer.body()).at("items").items();

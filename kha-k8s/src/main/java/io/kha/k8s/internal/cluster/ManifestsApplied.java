@@ -5,6 +5,7 @@ import io.kha.Manifests;
 import io.kha.Problem;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -32,7 +33,7 @@ final class ManifestsApplied extends ApiStep implements Destructive {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return cache.of(scope.cluster()).of(addon.name()).stream()
+        var own = cache.of(scope.cluster()).of(addon.name()).stream()
                 .flatMap(item -> item.assumed().passing()
                         ? Stream.of(item.assumed().path(), Records.ALL.path())
                         : Stream.of(
@@ -42,6 +43,7 @@ final class ManifestsApplied extends ApiStep implements Destructive {
                 .distinct()
                 .<Read<?>>map(Read.Api::new)
                 .toList();
+        return Lists.concat(own, RepairWaits.reads(scope.cluster()));
     }
 
     @Override

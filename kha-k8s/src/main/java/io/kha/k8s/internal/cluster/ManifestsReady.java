@@ -1,7 +1,10 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.Cluster;
 import io.kha.Manifests;
+import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.k8s.internal.json.Doc;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * {@code manifests-ready/NAME}: waits until an add-on's workloads have rolled out, its Jobs are complete and its APIServices are available.
@@ -33,7 +37,7 @@ final class ManifestsReady extends ApiStep {
     }
 
     /** The wait for an object; empty if it serves as soon as it exists, or is told not to run. */
-    private static Optional<Op.AwaitCondition> await(Item item, Duration limit) {
+    private static Optional<Op.AwaitCondition> await(Item item, Duration limit, Cluster cluster) {
         var desired = item.assumed();
         var spec = item.object().at("spec");
         if (desired.passing()
@@ -43,7 +47,8 @@ final class ManifestsReady extends ApiStep {
         }
         return switch (item.apiVersion() + " " + item.kind()) {
             case "apps/v1 Deployment", "apps/v1 DaemonSet", "apps/v1 StatefulSet" ->
-                Optional.of(Wait.rolledOut(desired.name() + " has rolled out", desired.path(), limit));
+                Optional.of(RepairWaits.excusing(
+                        Wait.rolledOut(desired.name() + " has rolled out", desired.path(), limit), cluster));
             case "batch/v1 Job" ->
                 Optional.of(Wait.has(desired.name() + " is complete", desired.path(), "Complete", limit));
             case "apiregistration.k8s.io/v1 APIService" ->
@@ -53,11 +58,29 @@ final class ManifestsReady extends ApiStep {
     }
 
     /** What an object lacks to serve, by the rules of its wait; empty if it serves, or is absent. */
-    static Optional<String> lack(Item item, Seen api) {
-        return await(item, Duration.ZERO)
+    static Optional<String> lack(Item item, Seen api, Fleet fleet) {
+        return lack(item, api, fleet, path -> "");
+    }
+
+    /** Whether an object that does not serve only lacks a node that is out for repair. An APIService goes with its add-on's workloads. */
+    static boolean isExcused(Item item, List<Item> all, Seen api, Fleet fleet) {
+        return !fleet.cluster().outForRepair().isEmpty()
+                && (item.kind().equals("APIService") ? all : List.of(item))
+                        .stream()
+                                .anyMatch(each -> lack(each, api, fleet).isPresent()
+                                        && lack(each, api, fleet, RepairWaits.answers(fleet))
+                                                .isEmpty());
+    }
+
+    static boolean canWait(Seen api, Fleet fleet) {
+        return RepairWaits.othersAnswer(fleet) && !CloudInitialized.isAwaited(api, fleet);
+    }
+
+    private static Optional<String> lack(Item item, Seen api, Fleet fleet, UnaryOperator<String> get) {
+        return await(item, Duration.ZERO, fleet.cluster())
                 .flatMap(wait -> Doc.object(api, item.assumed().path()).flatMap(object -> {
                     var list = "{\"kind\":\"" + item.kind() + "List\",\"items\":[" + object + "]}";
-                    return ClusterApi.lacking(wait, list).orElseGet(() -> Wait.lacking(wait, List.of(object))).stream()
+                    return ClusterApi.lacking(wait, list, get).orElseGet(() -> Wait.lacking(wait, List.of(object))).stream()
                             .findFirst()
                             .map(line -> item.assumed().name() + line.substring(line.indexOf(':')));
                 }));
@@ -65,23 +88,25 @@ final class ManifestsReady extends ApiStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return cache.of(scope.cluster()).of(addon.name()).stream()
-                .filter(item -> await(item, addon.timeout()).isPresent())
+        var own = cache.of(scope.cluster()).of(addon.name()).stream()
+                .filter(item -> await(item, addon.timeout(), scope.cluster()).isPresent())
                 .<Read<?>>map(item -> new Read.Api(item.assumed().path()))
                 .toList();
+        return Lists.concat(own, RepairWaits.reads(scope.cluster()));
     }
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
-        if (!addon.waits() || !ApiRecipe.nodesTakePods(seen, fleet)) {
+        if (!addon.waits() || !canWait(seen, fleet)) {
             return Decision.satisfied();
         }
         var lacks = new ArrayList<String>();
         var waits = new ArrayList<Op>();
-        for (var item : cache.of(fleet.cluster()).of(addon.name())) {
-            lack(item, seen).ifPresent(lack -> {
+        var items = cache.of(fleet.cluster()).of(addon.name());
+        for (var item : items) {
+            lack(item, seen, fleet).filter(lack -> !isExcused(item, items, seen, fleet)).ifPresent(lack -> {
                 lacks.add(lack);
-                waits.add(await(item, addon.timeout()).orElseThrow());
+                waits.add(await(item, addon.timeout(), fleet.cluster()).orElseThrow());
             });
         }
         return Decision.of(String.join("; ", lacks), waits);
@@ -93,7 +118,7 @@ final class ManifestsReady extends ApiStep {
                 OPEN,
                 cache.of(fleet.cluster()).of(addon.name()).stream()
                         .filter(item -> addon.waits())
-                        .<Op>flatMap(item -> await(item, addon.timeout()).stream())
+                        .<Op>flatMap(item -> await(item, addon.timeout(), fleet.cluster()).stream())
                         .toList());
     }
 }

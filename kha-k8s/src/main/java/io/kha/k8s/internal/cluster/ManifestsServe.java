@@ -3,6 +3,8 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.ObjectChanges;
+import io.kha.internal.step.RepairWaits;
+import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
@@ -10,6 +12,7 @@ import io.kha.k8s.internal.objects.Kinds;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.Read;
 import java.util.List;
 
 /** {@code addons/manifests}: the objects of each add-on are in the cluster as its manifests have them, and serve. */
@@ -28,11 +31,12 @@ final class ManifestsServe extends ApiCheck {
 
     @Override
     List<String> paths(Cluster cluster) {
-        return AllAddons.manifests(cluster).stream()
+        var objects = AllAddons.manifests(cluster).stream()
                 .flatMap(addon -> cache.of(cluster).of(addon.name()).stream())
                 .map(item -> item.foreign() ? item.discovery() : item.assumed().path())
                 .distinct()
                 .toList();
+        return Lists.concat(objects, RepairWaits.reads(cluster).stream().map(Read.Api::path).toList());
     }
 
     @Override
@@ -80,8 +84,7 @@ final class ManifestsServe extends ApiCheck {
                 findings.warning("", what, "apply the cluster");
             }
         }
-        boolean repair = !fleet.cluster().outForRepair().isEmpty(); // which may or may not be the cause
-        if (!repair && !ApiRecipe.nodesTakePods(api, fleet)) {
+        if (!ManifestsReady.canWait(api, fleet)) {
             return; // other checks tell why
         }
         for (var item : items) {
@@ -89,8 +92,10 @@ final class ManifestsServe extends ApiCheck {
             var remedy = namespace.isEmpty()
                     ? "kubectl describe " + item.kind() + " " + item.object().name()
                     : "look for the cause with: kubectl -n " + namespace + " get pods,events";
-            var what = ManifestsReady.lack(item, api).map(lack -> addon + " does not serve: " + lack);
-            if (what.isPresent() && awaited && !repair) {
+            var what = ManifestsReady.lack(item, api, fleet).map(lack -> addon + " does not serve: " + lack);
+            if (what.isPresent() && ManifestsReady.isExcused(item, items, api, fleet)) {
+                findings.warning("", what.get() + RepairWaits.EXCUSE, remedy);
+            } else if (what.isPresent() && awaited) {
                 findings.error("", what.get(), remedy);
             } else if (what.isPresent()) {
                 findings.warning("", what.get(), remedy);

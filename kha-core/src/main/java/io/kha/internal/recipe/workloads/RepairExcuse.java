@@ -1,0 +1,80 @@
+package io.kha.internal.recipe.workloads;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.model.ReadyWorkloads;
+import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.step.RepairWaits;
+import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.Lists;
+import io.kha.transport.Op;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Tells the workloads whose rollout lacks only pods that need a node which is out for repair. */
+public final class RepairExcuse {
+    private final List<String> out;
+    private final UnaryOperator<String> get;
+    private final Map<String, JsonNode> lists = new HashMap<>();
+
+    /** @param get answers a GET of a path; a list without an answer excuses nothing */
+    public RepairExcuse(Op.AwaitCondition wait, UnaryOperator<String> get) {
+        this.get = get;
+        out = wait.names().stream()
+                .filter(name -> name.startsWith(RepairWaits.NODE))
+                .map(name -> name.substring(RepairWaits.NODE.length()))
+                .toList();
+    }
+
+    public boolean covers(String kind, JsonNode workload) {
+        if (out.isEmpty()
+                || workload.at("/status/observedGeneration").asLong()
+                        < workload.at("/metadata/generation").asLong()
+                || !ReadyWorkloads.condition(workload, "ReplicaFailure").isMissingNode()) {
+            return false;
+        }
+        var namespace = Budgets.namespace(workload);
+        var unready = items("/api/v1/namespaces/" + namespace + "/pods")
+                .filter(pod -> !ReadyWorkloads.isReady(pod)
+                        && !pod.at("/status/phase").asText().matches("Succeeded|Failed"))
+                .map(Pod::new)
+                .filter(pod -> pod.workload().equals(namespace + "/" + kind + "/" + ApiLists.name(workload)))
+                .toList();
+        return !unready.isEmpty() && unready.stream().allMatch(pod -> out.contains(pod.node) || waitsForNode(pod));
+    }
+
+    private boolean waitsForNode(Pod pod) {
+        var scheduled = ReadyWorkloads.condition(pod.json, "PodScheduled");
+        if (!scheduled.path("reason").asText().equals("Unschedulable")) {
+            return false;
+        }
+        var nodes = Lists.grouped(items(ApiLists.NODES.path()).toList(), ApiLists::name);
+        // A host that was reset has no Node that could rule the pod out.
+        return !nodes.isEmpty()
+                && out.stream().anyMatch(name -> nodes.getOrDefault(name, List.of()).stream()
+                        .allMatch(node -> wouldTake(node, pod)));
+    }
+
+    /** The taints of a cordon or an outage, and a device plugin's empty report, end with the repair. */
+    private boolean wouldTake(JsonNode node, Pod pod) {
+        var room = Pod.amounts(node.at("/status/allocatable"));
+        return MarkLosses.fits(pod.json, node)
+                && Lists.stream(node.at("/spec/taints"))
+                        .map(NodeRoles::taint)
+                        .allMatch(taint -> !taint.isStrict() || taint.key().startsWith("node.") || pod.tolerates(taint))
+                && Stream.of("cpu", "memory")
+                        .allMatch(it -> pod.requests.getOrDefault(it, 0.0) <= room.getOrDefault(it, Double.MAX_VALUE))
+                && LocalVolumes.claims(pod.json).allMatch(claim -> items(LocalVolumes.ALL.path())
+                        .filter(volume -> LocalVolumes.claim(volume).equals(claim))
+                        .map(volume -> volume.at("/spec/nodeAffinity/required/nodeSelectorTerms"))
+                        .anyMatch(terms -> terms.isEmpty() || MarkLosses.selects(terms, node)));
+    }
+
+    private Stream<JsonNode> items(String path) {
+        return Lists.stream(lists.computeIfAbsent(path, it -> JsonTrees.orMissing(get.apply(it)))
+                .path("items"));
+    }
+}

@@ -1,0 +1,51 @@
+package io.kha.internal.step;
+
+import io.kha.Cluster;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Waits for rollouts that excuse the pods which need a node that is out for repair. {@code ClusterApi.lacking} evaluates them. */
+public final class RepairWaits {
+    /** Ends a finding about a workload that lacks only such pods. */
+    public static final String EXCUSE = "; the missing pods need a node that is out for repair";
+
+    /** Marks such a node among the names of a wait. */
+    public static final String NODE = "outForRepair=";
+
+    private RepairWaits() {}
+
+    public static Op.AwaitCondition excusing(Op.AwaitCondition wait, Cluster cluster) {
+        var nodes = cluster.outForRepair().stream()
+                .filter(host -> cluster.masters().contains(host) || cluster.workers().contains(host))
+                .map(host -> NODE + host.name());
+        var names = Lists.concat(wait.names(), nodes.toList());
+        return new Op.AwaitCondition(
+                wait.what(), wait.path(), names, wait.atLeast(), wait.condition(), wait.deadline(), wait.interval());
+    }
+
+    public static boolean othersAnswer(Fleet fleet) {
+        var out = fleet.cluster().outForRepair();
+        return fleet.cluster().hosts().stream().allMatch(host -> out.contains(host) || fleet.answers(host));
+    }
+
+    /** What {@link #answers} needs. Steps that change or await workloads name these, so that they are read again afterwards. */
+    public static List<Read.Api> reads(Cluster cluster) {
+        return Stream.of("/api/v1/pods", "/api/v1/nodes", "/api/v1/persistentvolumes")
+                .filter(path -> !cluster.outForRepair().isEmpty())
+                .map(Read.Api::new)
+                .toList();
+    }
+
+    /** Answers such a wait's requests for a step or a check. All namespaces share one list of pods. */
+    public static UnaryOperator<String> answers(Fleet fleet) {
+        return path -> PlannedFleet.advisory(fleet)
+                .seen(Fleet.API)
+                .get(new Read.Api(path.replaceFirst("/namespaces/[^/]+", "")))
+                .body();
+    }
+}
