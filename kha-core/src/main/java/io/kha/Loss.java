@@ -2,7 +2,10 @@ package io.kha;
 
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +73,15 @@ public final class Loss {
      */
     public static final String UNEXPLAINED = "unexplained";
 
+    private static final List<String> ACCEPTABLE =
+            List.of(EMPTY_DIR, POD, FILE, OBJECT, OBJECT_DATA, CHANGE_BY_HAND, ADDON);
+    private static final List<String> NEVER_ACCEPTABLE =
+            List.of(HOST, ETCD_DATA, ENCRYPTION_KEY, SNAPSHOTS, VOLUME, NETWORK, UNKNOWN, UNEXPLAINED);
+
+    /** The names of objects that hold other data. The kind is ? where kha cannot tell. */
+    private static final Pattern HOLDS_DATA =
+            Pattern.compile("([^/]*/)?(PersistentVolume(Claim)?|Namespace|CustomResourceDefinition|\\?)/.*");
+
     private final String kind;
     private final String host;
     private final String name;
@@ -87,6 +99,35 @@ public final class Loss {
     /** Creates a loss from its parts, which the methods of the same names describe. */
     public static Loss of(String kind, String host, String name, String step, String what) {
         return new Loss(kind, host, name, step, what);
+    }
+
+    /**
+     * Returns a test for the losses that are of one of these kinds and {@linkplain #isAcceptable() acceptable}.
+     *
+     * @throws KhaException if a kind is unknown, or can never be accepted
+     */
+    public static Predicate<Loss> accepting(Collection<String> kinds) {
+        var accepted = List.copyOf(kinds);
+        for (var kind : accepted) {
+            if (!ACCEPTABLE.contains(kind)) {
+                throw new KhaException(Shown.quoted(kind)
+                        + (NEVER_ACCEPTABLE.contains(kind)
+                                ? " can never be accepted by kind: each such plan needs its own approval"
+                                : " is not a kind of loss")
+                        + ". These kinds can be accepted: " + String.join(", ", ACCEPTABLE));
+            }
+        }
+        return loss -> loss.isAcceptable() && accepted.contains(loss.kind);
+    }
+
+    /**
+     * Whether this loss can be accepted in advance, by its kind. That is never so for hosts, etcd's data, keys, snapshots, volumes, the
+     * network, PVCs, namespaces, CRDs, and what kha cannot name.
+     */
+    public boolean isAcceptable() {
+        return ACCEPTABLE.contains(kind)
+                && !(List.of(OBJECT, OBJECT_DATA).contains(kind)
+                        && HOLDS_DATA.matcher(name).matches());
     }
 
     /** What kind of thing is destroyed: one of the constants of this class. */

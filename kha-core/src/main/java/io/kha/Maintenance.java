@@ -25,6 +25,7 @@ public final class Maintenance {
         Optional<SnapshotTimer> snapshots = Optional.empty();
         boolean holdWorkers;
         List<String> upgradeThrough = List.of();
+        List<String> acceptPdbs = List.of();
         List<Gate> beforeDrain = List.of();
         List<Gate> afterReturn = List.of();
 
@@ -36,6 +37,7 @@ public final class Maintenance {
                     snapshots,
                     holdWorkers,
                     upgradeThrough,
+                    acceptPdbs,
                     beforeDrain,
                     afterReturn);
         }
@@ -107,6 +109,19 @@ public final class Maintenance {
     /** The releases that are set for the stages of an upgrade. */
     public List<String> upgradeThrough() {
         return values.upgradeThrough;
+    }
+
+    /**
+     * Names PodDisruptionBudgets, as {@code namespace/name}, that an operator resolves when it sees a cordon. A plan only warns if they would
+     * block a drain. The drain still respects them.
+     */
+    public Maintenance acceptPdbs(Collection<String> names) {
+        return with(v -> v.acceptPdbs = Given.list("acceptPdbs", names));
+    }
+
+    /** The PodDisruptionBudgets for which no plan is refused. */
+    public List<String> acceptPdbs() {
+        return values.acceptPdbs;
     }
 
     /** Sets the gates that have to pass, in this order, before each node is drained. */

@@ -273,6 +273,18 @@ public final class Plan {
         return steps.stream().flatMap(step -> StepLosses.of(step).stream()).toList();
     }
 
+    /**
+     * What this plan destroys beyond the kinds that the caller {@linkplain Loss#accepting accepts}, such as {@link Loss#EMPTY_DIR}. An
+     * unattended program applies the plan only if this is empty.
+     *
+     * @throws KhaException if a kind is unknown, or can never be accepted
+     */
+    public List<Loss> destroysBeyond(String... acceptedKinds) {
+        return destroys().stream()
+                .filter(Loss.accepting(List.of(acceptedKinds)).negate())
+                .toList();
+    }
+
     /** Returns whether {@link #destroys()} lists anything. A program should not apply such a plan without a person's approval. */
     public boolean isDestructive() {
         return steps.stream().anyMatch(PlannedStep::destroys);

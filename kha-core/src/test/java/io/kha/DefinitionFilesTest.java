@@ -88,6 +88,14 @@ class DefinitionFilesTest {
         endpoint: {vip: 10.0.0.9} | {name: staging, masters: [10.0.0.12], endpoint: {port: 9443}} | endpoint.vip: the cluster "staging"
         pools: [{name: a, hosts: [10.0.0.21]}] | {name: staging, masters: [10.1.0.11]} | pools[0].hosts: the cluster "staging"
         ssh: {inventory: prod.ini} | {name: staging, masters: [10.1.0.11]} | ssh.inventory: the cluster "staging"
+        outForRepair: [m1] | {name: staging, masters: [10.1.0.11]} | outForRepair: the cluster "staging"
+        kubeadm: {encryptionKeys: [{file: k}]} | {name: staging, masters: [10.1.0.11]} | kubeadm.encryptionKeys: the cluster "staging"
+        pki: {clusterCa: {certificate: {file: c}, key: {file: k}}} | {name: staging, masters: [10.1.0.11], pki: {renewBefore: 9d}} | pki.clusterCa: the cluster "staging"
+        pki: {etcdCa: {certificate: {file: c}, key: {file: k}}} | {name: staging, masters: [10.1.0.11]} | pki.etcdCa: the cluster "staging"
+        workers: [{name: w2, address: 10.0.0.21}] | leaving: [{name: w1, address: 10.0.0.21}] | is also the address of
+        leaving: [10.0.0.21] | workers: [10.0.0.21] | is also the address of
+        workers: [] | {workers: [10.0.0.21], leaving: [10.0.0.21]} | is also the address of
+        workers: [] | maintenance: {acceptPdbs: [web]} | write namespace/name
         workers: [] | masters: [10.1.0.11] | inherit its name
         workers: [] | extends: b.yaml | would extend itself
         workers: [] | extends: c.yaml | b.yaml, line 1, column 1, extends: the definition cannot be read
@@ -104,6 +112,22 @@ class DefinitionFilesTest {
         """)
     void refuses(String earlier, String later, String message) throws IOException {
         refused(both(PROD + earlier, later)::validate, message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        workers: [%s10.0.0.22] | w1
+        workers: [%s10.0.0.22] | 10.0.0.21
+        workers: [%s10.0.0.22] | {name: w1, address: 10.0.0.21}
+        pools: [{name: a, hosts: [%s10.0.0.22]}] | w1
+        """)
+    void aHostOfAnEarlierFileLeavesWithItsNameAndLogin(String hosts, String entry) throws IOException {
+        var host = "{name: w1, address: 10.0.0.21, ssh: {address: 203.0.113.21}}";
+        var files = both(PROD + hosts.formatted(host + ", "), "leaving: [" + entry + "]");
+        var moved = file("c.yaml", PROD + hosts.formatted("") + "\nleaving: [" + host + "]");
+        assertEquals(Definition.read(moved), files.read());
+        assertEquals(DefinitionFiles.of(moved).toYaml(), files.toYaml());
+        assertTrue(files.read().warnings().toString().contains("a.yaml lists it"));
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.kha.cli;
 
 import io.kha.KhaException;
+import io.kha.Loss;
+import io.kha.Plan;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -9,14 +12,34 @@ import picocli.CommandLine.Option;
 final class Approval {
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask, unless something is destroyed.")
+            description = "Do not ask, unless something is destroyed that is not accepted.")
     private boolean yes;
 
     @Option(names = "--confirm", paramLabel = "CLUSTER", description = "Do not ask at all. Takes the cluster's name.")
     private @Nullable String name;
 
     /** @throws KhaException without the approval */
-    void require(Terminal terminal, String cluster, boolean destroys) throws IOException {
+    void require(Terminal terminal, String cluster) throws IOException {
+        require(terminal, cluster, false, "--yes");
+    }
+
+    /** The same for a plan, whose losses of the accepted kinds need only a yes. */
+    void require(Terminal terminal, Plan plan, List<String> accepted) throws IOException {
+        var cluster = plan.cluster().name();
+        var left = plan.destroysBeyond(accepted.toArray(String[]::new));
+        var kinds = left.stream().map(Loss::kind).distinct().sorted().toList();
+        var options = left.stream()
+                .filter(loss -> !loss.isAcceptable())
+                .findFirst()
+                .map(loss -> "--confirm " + cluster
+                        + (accepted.isEmpty()
+                                ? ""
+                                : ": --accept-loss never covers " + loss.name() + " (" + loss.kind() + ")"))
+                .orElse((yes ? "" : "--yes ") + "--accept-loss " + String.join(",", kinds));
+        require(terminal, cluster, !left.isEmpty(), left.isEmpty() ? "--yes" : options);
+    }
+
+    private void require(Terminal terminal, String cluster, boolean destroys, String options) throws IOException {
         if (name != null && !name.equals(cluster)) {
             throw new KhaException("Nothing was changed: --confirm names " + name + ", but the definition is that of "
                     + cluster + ".");
@@ -34,7 +57,7 @@ final class Approval {
         var answer = terminal.in().readLine();
         if (answer == null) {
             throw new KhaException("\nNothing was changed, because nobody answered. To go on without a question, add "
-                    + (destroys ? "--confirm " + cluster : "--yes") + ".");
+                    + options + ".");
         }
         if (!answer.strip().equals(destroys ? cluster : "yes")) {
             throw new KhaException("Nothing was changed.");

@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.Event;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Loss;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Progress;
@@ -13,6 +14,7 @@ import io.kha.Timeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,6 +26,14 @@ import picocli.CommandLine.Option;
 abstract class ChangingCommand extends ClusterCommand {
     @Mixin
     private Approval approval = new Approval();
+
+    @Option(
+            names = "--accept-loss",
+            paramLabel = "KIND",
+            split = ",",
+            description =
+                    "Losses that need only a yes: empty-dir, pod, file, object, object-data, change-by-hand, add-on.")
+    private List<String> accepted = new ArrayList<>();
 
     @Option(names = "--diff", description = "Show every change, and not only the steps.")
     private boolean diff;
@@ -51,6 +61,7 @@ abstract class ChangingCommand extends ClusterCommand {
 
     @Override
     void checkOptions() throws IOException {
+        Loss.accepting(accepted); // a wrong kind is refused before any host is asked
         if (page != null) {
             requireReplaceable(page, "<!doctypehtml");
         }
@@ -114,7 +125,7 @@ abstract class ChangingCommand extends ClusterCommand {
                             "The plan as it was saved. kha does only what is left of it, and refuses it if it is out of date:");
         }
         people().print(shown(plan, diff));
-        approval.require(terminal(), plan.cluster().name(), plan.isDestructive());
+        approval.require(terminal(), plan, accepted);
         return Interruption.cancels(terminal().err(), cancellation(), cancellation -> {
             var progress = json || log.verbose || !System.out.equals(people())
                     ? Progress.to(people())

@@ -18,7 +18,7 @@ final class TakeOver extends ClusterCommand {
     @Override
     int run(Kha kha, Cluster cluster) throws IOException {
         people().println("Any other run on the hosts of " + cluster.name() + " will fail at its next write.");
-        approval.require(terminal(), cluster.name(), false);
+        approval.require(terminal(), cluster.name());
         kha.takeOver(cluster);
         result("No other run holds the hosts now.", () -> document(Map.of("outcome", "taken-over")));
         return Main.DONE;

@@ -101,6 +101,38 @@ class KeptHostsTest {
     }
 
     @Test
+    void lossesAreAcceptedByKind_inSavedPlansAndStages_butNeverAHost() throws IOException {
+        Files.writeString(folder.resolve("web.yaml"), """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: web, namespace: default}
+                spec:
+                  selector: {matchLabels: {app: web}}
+                  template:
+                    metadata: {labels: {app: web}}
+                    spec: {containers: [{name: web, image: web}], volumes: [{name: cache, emptyDir: {}}]}
+                """);
+        var newer = ONE_MASTER + "workers: [10.0.0.21]\naddons: {install: [{name: web, manifests: web.yaml}]}\n";
+        var older = newer.replace("1.36.4", "1.34.3");
+        define(older + "system: {files: {/etc/note: {text: a}}}");
+        kha(1, "apply --yes --accept-loss emptyDir", "\"emptyDir\" is not a kind of loss", "empty-dir, pod");
+        kha(1, "apply --yes --accept-loss file,host", "\"host\" can never be accepted");
+        assertFalse(Files.exists(folder.resolve(FILE)));
+        kha(0, "apply --yes");
+
+        define(older);
+        kha(2, "plan --out ./plan.json");
+        kha(1, "apply ./plan.json", "add --yes --accept-loss file.");
+        kha(1, "apply ./plan.json --accept-loss file", "add --yes.");
+        kha(1, "apply ./plan.json --yes --accept-loss pod", "add --accept-loss file.");
+        kha(0, "apply ./plan.json --yes --accept-loss pod --accept-loss file");
+
+        define(newer);
+        kha(0, "apply --yes --accept-loss empty-dir", "1.35.", "the emptyDir data of 1 workload");
+        kha(1, "reset 10.0.0.21 --yes --accept-loss empty-dir", "add --confirm prod: --accept-loss never covers");
+    }
+
+    @Test
     void aHostIsSwitchedOffAndOn_alsoALeavingOne() throws IOException {
         var pool = "pools: [{name: inner, ssh: {user: ops}, hosts: [10.0.0.21%s]}]\n";
         define(ONE_MASTER + pool.formatted(", 10.0.0.22"));

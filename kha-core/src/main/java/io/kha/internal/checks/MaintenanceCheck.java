@@ -118,6 +118,15 @@ final class MaintenanceCheck implements Check {
                     "a drain cannot take " + seconds + " seconds",
                     "give a time from a second to a week");
         }
+        for (int i = 0; i < maintenance.acceptPdbs().size(); i++) {
+            var name = maintenance.acceptPdbs().get(i);
+            if (!name.matches("[a-z0-9][a-z0-9-]{0,62}/\\w[\\w.:-]{0,252}")) {
+                findings.error(
+                        "maintenance.acceptPdbs[" + i + "]",
+                        Shown.quoted(name) + " does not name a PodDisruptionBudget",
+                        "write namespace/name, such as shop/postgres-main-pdb");
+            }
+        }
         gates("maintenance.beforeDrain", maintenance.beforeDrain(), draft, findings);
         gates("maintenance.afterReturn", maintenance.afterReturn(), draft, findings);
         maintenance.snapshots().ifPresent(timer -> snapshots(timer, draft, findings));

@@ -104,6 +104,13 @@ final class MaintenanceSettings {
                     Maintenance::upgradeThrough,
                     Maintenance::upgradeThrough)
             .key(
+                    "acceptPdbs",
+                    "[shop/postgres-main-pdb]",
+                    "PodDisruptionBudgets that an operator resolves during a drain, as namespace/name. They refuse no plan; drains still respect them.",
+                    new ListCodec<>(Scalars.TEXT),
+                    Maintenance::acceptPdbs,
+                    Maintenance::acceptPdbs)
+            .key(
                     "drainTimeout",
                     "30m",
                     "How long a drain may take before the apply fails. Default: 10m.",

@@ -27,6 +27,7 @@ public enum Remedy {
     PLAN_WITHOUT("plan(cluster, %s)", "--absent %s"),
     STAGES("plan and apply each of kha.stages(cluster)", "run `kha apply` without a saved plan"),
     HOLD(".holdVersion(..) or .holdWorkers(..)", "`holdVersion` or `holdWorkers`"),
+    ACCEPT_PDBS(".maintenance(m -> m.acceptPdbs(List.of(%s)))", "`maintenance: {acceptPdbs: [%s]}`"),
     SAVE_PLAN("Plan.toJson", "kha plan --out"),
     TAKE_OVER("Kha.takeOver", "kha take-over"),
     TAKE_OVER_AGAIN("call takeOver again", "run `kha take-over` again"),

@@ -12,11 +12,11 @@ public final class Budgets {
         return object.at("/metadata/namespace").asText();
     }
 
-    /** Whether a budget also refuses the eviction of pods that are not ready. */
-    static boolean keepsUnready(JsonNode budget) {
+    /** Whether the eviction of a pod that is not ready needs an allowed disruption too. */
+    public static boolean keepsUnready(JsonNode budget) {
+        int desired = budget.at("/status/desiredHealthy").asInt();
         return !budget.at("/spec/unhealthyPodEvictionPolicy").asText().equals("AlwaysAllow")
-                && budget.at("/status/currentHealthy").asInt()
-                        < budget.at("/status/desiredHealthy").asInt();
+                && (desired == 0 || budget.at("/status/currentHealthy").asInt() < desired);
     }
 
     /** Whether a budget's status is up to date, and no operator owns it, which may relax it for a cordoned node. */

@@ -1,10 +1,12 @@
 package io.kha.internal.recipe.workloads;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
 import io.kha.Problem;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.OtherNodes.Obstacle;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +30,9 @@ final class Forecast {
     private static final String APPLY_FIRST =
             ". If that takes a change of the definition, apply it first, without the change that drains";
 
+    private final Cluster cluster;
     private final PlannedDrains drains;
+    private final Map<String, List<Pod>> byWorkload;
     private final LabelIndex<Pod> pods;
     private final OtherNodes others;
     private final Predicate<Pod> scheduled;
@@ -38,20 +42,26 @@ final class Forecast {
     /** The pods of which a budget keeps some running. */
     private final Set<Pod> guarded = new HashSet<>();
 
+    /** The budgets that are accepted, or select only some pods of a workload, such as a primary that its operator moves at a cordon. */
+    private final Set<String> resolvable = new HashSet<>();
+
     /** @param scheduled whether a pod's successor needs the scheduler; it costs a request, and is asked only before a refusal */
     Forecast(
+            Cluster cluster,
             PlannedDrains drains,
             List<JsonNode> nodes,
             List<JsonNode> allPods,
             List<JsonNode> volumes,
             Predicate<Pod> scheduled) {
         this.scheduled = scheduled;
+        this.cluster = cluster;
         this.drains = drains;
         var living = allPods.stream()
                 .filter(pod -> Workloads.lives(pod) && !Workloads.isProbe(pod))
                 .map(Pod::new)
                 .toList();
         pods = new LabelIndex<>(living, pod -> pod.json);
+        byWorkload = Lists.grouped(living, Pod::workload);
         var byNode = living.stream().collect(Collectors.groupingBy(pod -> pod.node));
         Function<String, Stream<Pod>> evicted =
                 node -> byNode.getOrDefault(node, List.of()).stream().filter(pod -> pod.evicted);
@@ -114,7 +124,11 @@ final class Forecast {
             if (selector.isEmpty() && budget.at("/status/expectedPods").asInt() == 0) {
                 continue; // in policy/v1beta1 an empty selector selects nothing
             }
-            var own = Pod.selected(pods, Budgets.namespace(budget), selector).stream()
+            var selected = Pod.selected(pods, Budgets.namespace(budget), selector);
+            if (cluster.maintenance().acceptPdbs().contains(name) || arePartOfWorkloads(selected)) {
+                resolvable.add(name);
+            }
+            var own = selected.stream()
                     .filter(pod -> isEvicted(pod)
                             && !pod.json.at("/status/phase").asText().equals("Pending"))
                     .toList();
@@ -128,7 +142,7 @@ final class Forecast {
                     found.add(blocks(
                             budget,
                             List.of(pod),
-                            true,
+                            !resolvable.contains(other),
                             other + " selects pods of " + pod.workload()
                                     + " too, and Kubernetes evicts no pod that has two budgets",
                             "delete one of the two, or change its selector"));
@@ -147,6 +161,12 @@ final class Forecast {
         return problems;
     }
 
+    private boolean arePartOfWorkloads(List<Pod> selected) {
+        return Lists.grouped(selected, Pod::workload).entrySet().stream()
+                .allMatch(own -> own.getValue().size()
+                        < byWorkload.getOrDefault(own.getKey(), List.of()).size());
+    }
+
     /** Whether a budget keeps one of the pods of a drain. */
     private Optional<Problem> block(JsonNode budget, List<Pod> evicted) {
         int expected = budget.at("/status/expectedPods").asInt();
@@ -155,6 +175,11 @@ final class Forecast {
                 - budget.at("/status/desiredHealthy").asInt();
         int now = budget.at("/status/disruptionsAllowed").asInt();
         var kubectl = "`kubectl -n " + Budgets.namespace(budget) + " edit pdb " + ApiLists.name(budget) + "`";
+        var relax = evicted.stream().allMatch(pod -> pod.ready)
+                ? "let the budget allow more: "
+                : cluster.kubernetes().minor() < 27
+                        ? "delete those that are not ready, or change the budget: "
+                        : "give the budget `unhealthyPodEvictionPolicy: AlwaysAllow`: ";
         if (expected > 0 && most <= 0) {
             return Optional.of(blocks(
                     budget,
@@ -190,7 +215,7 @@ final class Forecast {
                         evicted,
                         false,
                         "it allows no eviction now, with " + healthy + " of " + expected + " pods healthy",
-                        "get its pods ready before the apply, or let the budget allow more: " + kubectl));
+                        "get its pods ready before the apply, or " + relax + kubectl));
     }
 
     private Obstacle obstacle(Pod pod) {
@@ -198,13 +223,27 @@ final class Forecast {
     }
 
     private Problem blocks(JsonNode budget, List<Pod> evicted, boolean lasting, String why, String remedy) {
-        var certain = lasting && Budgets.isSettled(budget) && evicted.stream().allMatch(Pod::isPredictable);
-        var what = "the PodDisruptionBudget " + ObjectConditions.name(budget) + (certain ? " will" : " may")
+        var name = ObjectConditions.name(budget);
+        var accepted = cluster.maintenance().acceptPdbs();
+        var certain = lasting
+                && !resolvable.contains(name)
+                && Budgets.isSettled(budget)
+                && evicted.stream().allMatch(Pod::isPredictable);
+        var what = "the PodDisruptionBudget " + name + (certain ? " will" : " may")
                 + " block the drain of " + Lists.few(nodes(evicted)) + ": " + why;
         // A refusal would keep a host in the middle of its work.
         return certain && !drains.resumes()
-                ? Problem.error(WHERE, what, remedy + APPLY_FIRST)
-                : Problem.warning(WHERE, what, remedy);
+                ? Problem.error(
+                        WHERE,
+                        what,
+                        remedy + APPLY_FIRST + ". If an operator resolves it during the drain, accept it: "
+                                + Remedy.ACCEPT_PDBS.in(cluster, Lists.with(accepted, name)))
+                : Problem.warning(
+                        WHERE,
+                        what,
+                        accepted.contains(name)
+                                ? "it is accepted, so the drain waits for its operator; if that times out, " + remedy
+                                : remedy);
     }
 
     private Map<String, Problem> pending() {

@@ -64,7 +64,7 @@ public record PlannedDrains(
                     .filter(node -> !node.at("/metadata/annotations").has(NodeRoles.REPAIR_CORDON))
                     .filter(node -> !out.contains(ApiLists.name(node)))
                     .toList();
-            return new Forecast(of(plan, lists.get(0)), inService, lists.get(1), lists.get(2), scheduled(fleet))
+            return new Forecast(cluster, of(plan, lists.get(0)), inService, lists.get(1), lists.get(2), scheduled(fleet))
                     .problems(lists.get(3), lists.get(4));
         } catch (UnknownRead u) {
             if (u.why() == UnknownRead.Why.UNASKED) {

@@ -42,6 +42,10 @@ final class Pod {
         requests.putAll(amounts(spec.at("/resources/requests")));
         add(amounts(spec.path("overhead")));
         requests.values().removeIf(amount -> amount == 0);
+        // What a DeviceClass provides is not among the resources of nodes.
+        json.at("/status/extendedResourceClaimStatus")
+                .findValuesAsText("resourceName")
+                .forEach(requests::remove);
         requests.put("pods", 1000.0);
     }
 

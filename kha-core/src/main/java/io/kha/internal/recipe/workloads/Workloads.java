@@ -7,6 +7,7 @@ import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.FleetCache;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 public record Workloads(Fleet fleet) {
     /** The label of the objects of a deep verification, in kube-system. */
     public static final String PROBE_LABEL = "io.kha/verify";
+
+    private static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 
     /** What is lost when the pods of a node are evicted or deleted. */
     public List<Loss> evicted(String step, Host node) {
@@ -120,7 +123,21 @@ public record Workloads(Fleet fleet) {
 
     /** Whether data goes with a pod that its controller replaces. The add-ons in kube-system keep only temporary files. */
     public static boolean losesData(JsonNode pod) {
-        return hasEmptyDir(pod) && !pod.at("/metadata/namespace").asText().equals("kube-system");
+        return !pod.at("/metadata/namespace").asText().equals("kube-system")
+                && Lists.stream(pod.at("/spec/volumes"))
+                        .anyMatch(volume -> volume.has("emptyDir") && !isScratch(volume, pod));
+    }
+
+    /** Charts already mark their scratch volumes for the cluster autoscaler. One in memory would not outlast a reboot either. */
+    private static boolean isScratch(JsonNode volume, JsonNode pod) {
+        var annotations = pod.at("/metadata/annotations");
+        var safe = annotations.path(SAFE_TO_EVICT).asText();
+        var listed = annotations.path(SAFE_TO_EVICT + "-local-volumes").asText().split(",", -1);
+        return safe.equals("true")
+                || (!safe.equals("false")
+                        && (volume.at("/emptyDir/medium").asText().equals("Memory")
+                                || Stream.of(listed)
+                                        .anyMatch(name -> name.equals(volume.path("name").textValue()))));
     }
 
     private static boolean hasEmptyDir(JsonNode pod) {

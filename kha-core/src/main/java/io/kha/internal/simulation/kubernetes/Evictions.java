@@ -48,13 +48,12 @@ public final class Evictions {
 
     /** Whether the budgets of a pod can do without it. */
     static boolean isAllowed(ApiObjects objects, ObjectNode pod) {
-        return !Selectors.has(pod, "Ready")
+        return pod.at("/status/phase").asText().matches("Pending|Succeeded|Failed")
                 || budgets(objects, pod.at("/metadata/namespace").asText())
                         .filter(budget -> Budgets.selects(budget.at("/spec/selector"), pod))
-                        .allMatch(budget -> status(objects, budget)
-                                        .path("disruptionsAllowed")
-                                        .asInt()
-                                > 0);
+                        .map(budget -> budget.deepCopy().<JsonNode>set("status", status(objects, budget)))
+                        .filter(budget -> Selectors.has(pod, "Ready") || Budgets.keepsUnready(budget))
+                        .allMatch(budget -> budget.at("/status/disruptionsAllowed").asInt() > 0);
     }
 
     /** Gives each budget its status. */

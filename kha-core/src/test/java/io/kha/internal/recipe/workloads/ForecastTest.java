@@ -109,6 +109,45 @@ class ForecastTest {
     }
 
     @Test
+    void aBudgetOfOnlyThePrimaryIsLeftToItsOperator() {
+        given.pod("db", "a", "1", "").withObject("/metadata/labels").put("role", "primary");
+        given.budget("db", 1, 1, 1).withObject("/spec/selector/matchLabels").put("role", "primary");
+        says(forecast(), true, "never allows");
+        given.pod("db", "b", "1", "");
+        says(forecast(), false, "shop/db may block");
+    }
+
+    @Test
+    void onlyTheNamedBudgetIsAccepted() {
+        twoWithABudget("1", PINNED);
+        given.cluster = given.cluster.with(c -> c.maintenance(m -> m.acceptPdbs(List.of("test/web"))));
+        says(forecast(), true, "acceptPdbs(List.of(\"test/web\", \"shop/web\"))");
+        given.cluster = given.cluster.with(c -> c.maintenance(m -> m.acceptPdbs(List.of("shop/web"))));
+        says(forecast(), false, "it is accepted");
+    }
+
+    @Test
+    void aSingleCrashingPodIsKeptByABudgetThatWantsNone() {
+        given.pod("web", "a", "1", "").withObject("/status").remove("conditions");
+        var budget = given.budget("web", 1, 0, 0);
+        says(forecast(), false, "unhealthyPodEvictionPolicy: AlwaysAllow");
+        budget.withObject("/spec").put("unhealthyPodEvictionPolicy", "AlwaysAllow");
+        says(forecast(), false, null);
+    }
+
+    @Test
+    void devicesOfADeviceClassAreNotSoughtAmongTheResourcesOfNodes() {
+        var pods = List.of(given.pod("web", "a", "1", ""), given.pod("web", "a", "1", ""));
+        pods.forEach(
+                pod -> pod.withObject("/spec/containers/0/resources/requests").put("example.org/gpu", "1"));
+        given.budget("web", 2, 2, 1);
+        says(forecast(), true, "enough example.org/gpu");
+        pods.forEach(pod -> pod.withObject("/status")
+                .set("extendedResourceClaimStatus", json("{requestMappings: [{resourceName: 'example.org/gpu'}]}")));
+        says(forecast(), false, null);
+    }
+
+    @Test
     void aPodWithTwoBudgetsIsNeverEvicted() {
         twoWithABudget("1", "");
         var second = given.budget("all", 2, 2, 0).putObject("spec");

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +31,8 @@ final class GivenWorkloads {
     private final List<JsonNode> budgets = new ArrayList<>();
     private final List<JsonNode> services = new ArrayList<>();
     boolean autoscaled;
+    Cluster cluster = Cluster.of(
+            "prod", c -> c.kubernetes("1.36.4").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
 
     static ObjectNode json(String text) {
         try {
@@ -79,9 +83,14 @@ final class GivenWorkloads {
         add(services, "{metadata: {name: '%1$s', namespace: 'shop'}, spec: {selector: {app: '%1$s'}}}".formatted(app));
     }
 
+    /** Answers a GET of the pods, nodes or volumes. */
+    String list(String path) {
+        return "{\"items\":" + (path.endsWith("pods") ? pods : path.endsWith("nodes") ? nodes : volumes) + "}";
+    }
+
     List<Problem> forecast(List<String> returning, List<String> going) {
         var drains = new PlannedDrains(
                 new LinkedHashSet<>(returning), new LinkedHashSet<>(going), Set.of(), autoscaled, false);
-        return new Forecast(drains, nodes, pods, volumes, pod -> true).problems(budgets, services);
+        return new Forecast(cluster, drains, nodes, pods, volumes, pod -> true).problems(budgets, services);
     }
 }

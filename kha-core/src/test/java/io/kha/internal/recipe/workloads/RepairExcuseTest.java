@@ -1,0 +1,57 @@
+package io.kha.internal.recipe.workloads;
+
+import static io.kha.internal.recipe.workloads.GivenWorkloads.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.internal.model.ObjectConditions;
+import io.kha.internal.step.RepairWaits;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RepairExcuseTest {
+    private final GivenWorkloads given = new GivenWorkloads();
+
+    private boolean isExcused(String status) {
+        var names = List.of(RepairWaits.NODE + "out");
+        var wait = new Op.AwaitCondition("", "/", names, 0, ObjectConditions.ROLLED_OUT, Duration.ZERO, Duration.ZERO);
+        var set = json("{metadata: {name: 'db', namespace: 'shop', generation: 2}, status: {" + status + "}}");
+        return new RepairExcuse(wait, given::list).covers("StatefulSet", set);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            1 | nodeSelector: {host: 'out'} | node.kubernetes.io/unschedulable | true
+            1 | nodeSelector: {host: 'typo'} | node.kubernetes.io/unschedulable | false
+            3 | "" | node.kubernetes.io/unschedulable | false
+            1 | "" | gpu | false
+            1 | tolerations: [{key: 'gpu'}] | gpu | true
+            1 | volumes: [{persistentVolumeClaim: {claimName: 'there'}}] | node.kubernetes.io/unreachable | true
+            1 | volumes: [{persistentVolumeClaim: {claimName: 'elsewhere'}}] | node.kubernetes.io/unreachable | false
+            1 | volumes: [{persistentVolumeClaim: {claimName: 'unbound'}}] | node.kubernetes.io/unreachable | false
+            """)
+    void aPendingPodIsExcusedIfThatNodeWouldTakeIt(String cpu, String spec, String taint, boolean excused) {
+        given.node("out", 2).set("spec", json("{taints: [{key: '" + taint + "', effect: 'NoSchedule'}]}"));
+        given.volume("there", "out");
+        given.volume("elsewhere", "other");
+        given.pod("db", "", cpu, spec)
+                .set("status", json("{conditions: [{type: 'PodScheduled', reason: 'Unschedulable'}]}"));
+        assertEquals(excused, isExcused("observedGeneration: 2"));
+    }
+
+    @Test
+    void aPodOnThatNodeExcusesNoOtherTrouble() {
+        assertFalse(isExcused("observedGeneration: 2"));
+        given.pod("db", "out", "1", "").remove("status");
+        assertTrue(isExcused("observedGeneration: 2"));
+        assertFalse(isExcused("observedGeneration: 1"));
+        assertFalse(isExcused("observedGeneration: 2, conditions: [{type: 'ReplicaFailure'}]"));
+        given.pod("db", "other", "1", "").remove("status");
+        assertFalse(isExcused("observedGeneration: 2"));
+    }
+}
