@@ -31,6 +31,7 @@ public final class ClusterStatus {
     private final List<Leader> leaders;
     private final List<EtcdMemberStatus> etcd;
     private final List<CertificateStatus> certificates;
+    private final List<UnfinishedWork> unfinished;
     private final List<String> unknown;
 
     private ClusterStatus(Builder builder, Instant at) {
@@ -48,6 +49,7 @@ public final class ClusterStatus {
         this.certificates = builder.certificates.stream()
                 .sorted(Comparator.comparing(CertificateStatus::end))
                 .toList();
+        this.unfinished = List.copyOf(builder.unfinished);
         this.unknown = List.copyOf(builder.unknown);
     }
 
@@ -133,6 +135,11 @@ public final class ClusterStatus {
         return certificates;
     }
 
+    /** The work that has begun and not ended, as the hosts that answer show it, in the order in which to end it. */
+    public List<UnfinishedWork> unfinished() {
+        return unfinished;
+    }
+
     /** What could not be read from reachable hosts and from the API, and why: a sentence each. */
     public List<String> unknown() {
         return unknown;
@@ -157,6 +164,7 @@ public final class ClusterStatus {
         private final Map<String, EtcdMemberStatus.Builder> members = new LinkedHashMap<>();
         private final Map<String, Leader> leaders = new LinkedHashMap<>();
         private final List<CertificateStatus> certificates = new ArrayList<>();
+        private final List<UnfinishedWork> unfinished = new ArrayList<>();
         private final Set<String> unknown = new LinkedHashSet<>();
 
         private final Redactor redactor;
@@ -247,6 +255,12 @@ public final class ClusterStatus {
         /** Adds a certificate. */
         public Builder certificate(String host, String file, X509Certificate certificate) {
             certificates.add(new CertificateStatus(hostName(host), shown(file), certificate));
+            return this;
+        }
+
+        /** Adds {@link UnfinishedWork}. */
+        public Builder unfinished(String kind, List<String> hosts, String what, String remedy) {
+            unfinished.add(new UnfinishedWork(shown(kind), hosts.stream().map(this::hostName).toList(), shown(what), shown(remedy)));
             return this;
         }
 

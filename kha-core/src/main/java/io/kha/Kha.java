@@ -3,8 +3,6 @@ package io.kha;
 import io.kha.internal.definition.Environment;
 import io.kha.internal.drill.DrillRun;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.engine.Job;
-import io.kha.internal.operations.ClusterJob;
 import io.kha.internal.operations.Credentials;
 import io.kha.internal.operations.DeepVerification;
 import io.kha.internal.operations.DrillTarget;
@@ -33,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -401,8 +398,7 @@ public final class Kha implements AutoCloseable {
      * locks. Executes once on each host, in parallel. The result includes unreachable hosts, with the reason.
      */
     public synchronized ClusterStatus status(Cluster cluster) {
-        var resolved = resources.resolved(cluster);
-        return calls.run(() -> engine.status(resolved, inventories.read(resolved), parts, Set.of()));
+        return calls.run(() -> resources.status(cluster, parts));
     }
 
     /**
@@ -592,7 +588,8 @@ public final class Kha implements AutoCloseable {
     /** Checks a kept snapshot, and returns a plan that <b>takes the cluster back</b> to it, as {@link #restore(Cluster, Backup, String...)} does. */
     public synchronized Plan restore(Cluster cluster, KeptSnapshot snapshot, String... absent) {
         var resolved = resources.resolved(cluster);
-        return planned(() -> resources.restore(resolved, snapshot, job(resolved, HostNames.of(resolved, absent))));
+        var names = HostNames.of(resolved, absent);
+        return planned(() -> resources.restore(resolved, snapshot, resources.job(resolved, recipe, names)));
     }
 
     /**
@@ -613,7 +610,7 @@ public final class Kha implements AutoCloseable {
     public synchronized Plan restore(Cluster cluster, Backup backup, String... absent) {
         var resolved = resources.resolved(cluster);
         var names = HostNames.ofWorkers(resolved, absent);
-        return planned(() -> resources.restores().plan(resolved, job(resolved, names), backup));
+        return planned(() -> resources.restores().plan(resolved, resources.job(resolved, recipe, names), backup));
     }
 
     /**
@@ -627,7 +624,7 @@ public final class Kha implements AutoCloseable {
     public synchronized Plan undoRestore(Cluster cluster, String... absent) {
         var resolved = resources.resolved(cluster);
         var names = HostNames.ofWorkers(resolved, absent);
-        return planned(() -> resources.restores().undo(resolved, job(resolved, names)));
+        return planned(() -> resources.restores().undo(resolved, resources.job(resolved, recipe, names)));
     }
 
     /**
@@ -639,9 +636,15 @@ public final class Kha implements AutoCloseable {
         return planned(() -> resources.rotate(cluster, stage, keys));
     }
 
-    /** The job that applies a definition. */
-    private Job job(Cluster cluster, Set<String> absent) throws InterruptedException {
-        return ClusterJob.apply(recipe, inventories.fetched(cluster), absent);
+    /**
+     * Returns a plan that only renews the certificates that have expired or end within {@link Pki#renewBefore()}, and restarts what uses
+     * them; it is empty if none is due. It drains nothing, downloads nothing, and needs no API. No edit of the definition takes effect, and
+     * the history stays as it is, so a nightly job can apply it.
+     *
+     * @param absent the names of hosts that are allowed to be absent, and then keep their certificates
+     */
+    public synchronized Plan renew(Cluster cluster, String... absent) {
+        return planned(() -> resources.renew(cluster, absent));
     }
 
     private void requireApi() {

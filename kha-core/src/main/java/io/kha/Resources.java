@@ -17,6 +17,9 @@ import io.kha.internal.operations.KeptSnapshots;
 import io.kha.internal.operations.RehearsalRun;
 import io.kha.internal.operations.Restores;
 import io.kha.internal.progress.Screen;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -102,7 +105,7 @@ final class Resources implements AutoCloseable {
         Job job;
         try {
             job = ClusterJob.of(
-                    plan, recipe, () -> inventories.fetched(plan.cluster(), progress, cancellation), absent, restores);
+                    plan, recipe, () -> inventories.fetched(plan.cluster(), progress, cancellation), () -> inventories.read(plan.cluster()), absent, restores);
         } catch (KhaException e) {
             if (cancellation.isCancelled()) { // during a download
                 return new Outcome.Cancelled(0, plan);
@@ -129,6 +132,27 @@ final class Resources implements AutoCloseable {
     Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) throws InterruptedException {
         var resolved = resolved(cluster);
         return engine.plan(resolved, ClusterJob.rotate(inventories.fetched(resolved), stage, keys));
+    }
+
+    Plan renew(Cluster cluster, String... absent) throws InterruptedException {
+        var resolved = resolved(cluster);
+        var asked = Where.whileLeaving(Where::withLeaving).apply(resolved);
+        var fleet = engine.read(resolved, asked, host -> Ownership.READS);
+        var leaving = resolved.leaving().stream()
+                .filter(host -> Known.orElse(() -> Ownership.isOurs(host, fleet), true))
+                .map(Host::name)
+                .toList();
+        return engine.plan(resolved, ClusterJob.renew(leaving, inventories.read(resolved), HostNames.of(resolved, absent)));
+    }
+
+    /** The job that applies a definition. */
+    Job job(Cluster cluster, Recipe recipe, Set<String> absent) throws InterruptedException {
+        return ClusterJob.apply(recipe, inventories.fetched(cluster), absent);
+    }
+
+    ClusterStatus status(Cluster cluster, List<StatusPart> parts) throws InterruptedException {
+        var resolved = resolved(cluster);
+        return engine.status(resolved, inventories.read(resolved), parts, Set.of());
     }
 
     List<Cluster> stages(Cluster cluster) throws InterruptedException {

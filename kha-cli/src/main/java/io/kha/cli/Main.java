@@ -82,6 +82,7 @@ public final class Main {
                         new Snapshots(),
                         new Rehearse(),
                         new Restore(),
+                        new Renew(),
                         new Rotate(),
                         new Reset(),
                         new Adopt(),

@@ -53,7 +53,7 @@ class ExpiredTest extends OnTheLab {
         var cause = report.findings().get(0);
         assertTrue(
                 cause.what().contains("certificates have expired")
-                        && cause.remedy().startsWith("apply a plan"),
+                        && cause.remedy().startsWith("apply the plan of kha.renew(cluster)"),
                 report::toString);
 
         become(cluster);

@@ -26,6 +26,7 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.SnapshotTimer;
+import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.util.Lists;
 import io.kha.testing.Executed;
 import io.kha.testing.Fault;
@@ -92,6 +93,7 @@ final class SampleOperations {
         sample.runningCluster();
         sample.changedNetwork();
         sample.drill();
+        RenewalRecipe.of(List.of()).placements().forEach(it -> sample.steps.put(it.step().id(), it.step().title()));
         return sample;
     }
 

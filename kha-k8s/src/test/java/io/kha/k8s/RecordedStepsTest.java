@@ -3,6 +3,7 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.Rotation;
+import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.step.Recipe;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ class RecordedStepsTest {
         var standard = Recipe.standard(new KubernetesApi());
         var recipes = new ArrayList<>(
                 List.of(standard, Internals.resetOfCluster(), Internals.resetOf(List.of()), Internals.requests()));
+        recipes.add(RenewalRecipe.of(List.of()));
         recipes.addAll(Internals.restores(standard).values());
         Stream.of(Rotation.values()).map(Internals::rotation).forEach(recipes::add);
         var missing = new TreeSet<String>();

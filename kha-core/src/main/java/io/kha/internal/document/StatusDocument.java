@@ -34,6 +34,11 @@ public final class StatusDocument {
         status.etcd().forEach(member -> write(member, etcd.addObject()));
         var certificates = all.putArray("certificates");
         status.certificates().forEach(certificate -> write(certificate, certificates.addObject()));
+        var unfinished = all.putArray("unfinished");
+        for (var work : status.unfinished()) {
+            var json = unfinished.addObject().put("kind", work.kind()).put("what", work.what());
+            texts(json.put("remedy", work.remedy()).putArray("hosts"), work.hosts());
+        }
         texts(all.putArray("unknown"), status.unknown());
         return all.toPrettyString() + "\n";
     }

@@ -39,6 +39,10 @@ public final class StatusText {
         if (!status.certificates().isEmpty()) {
             text.append('\n').append(certificates(status.certificates(), status.at()));
         }
+        if (!status.unfinished().isEmpty()) {
+            text.append("\nUnfinished:\n");
+            status.unfinished().forEach(work -> text.append(TextTable.wrapped(work.toString())));
+        }
         if (!status.unknown().isEmpty()) {
             text.append("\nUnknown:\n");
             status.unknown().forEach(what -> text.append(TextTable.wrapped(what)));

@@ -18,6 +18,7 @@ import io.kha.internal.recipe.WaitedFor;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.ResetRecipe;
+import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreAddons;
 import io.kha.internal.recipe.rotation.RotationRecipe;
@@ -48,6 +49,7 @@ public record ClusterJob(
     private static final String APPLY = "apply";
     private static final String RESET_CLUSTER = "reset-cluster";
     private static final String RESET_HOSTS = "reset-hosts";
+    private static final String RENEW = "renew";
     private static final String ROTATE = "rotate";
     private static final String RESTORE = "restore";
 
@@ -73,6 +75,11 @@ public record ClusterJob(
         return new ClusterJob(RESET_HOSTS, names, ResetRecipe.ofHosts(hosts), Inventory.EMPTY, absent);
     }
 
+    /** See {@link RenewalRecipe#of}. */
+    public static Job renew(List<String> leaving, Inventory inventory, Set<String> absent) {
+        return new ClusterJob(RENEW, leaving, RenewalRecipe.of(leaving), inventory, absent);
+    }
+
     /** A stage of a rotation, which needs all hosts. */
     public static Job rotate(Inventory inventory, Rotation stage, Rotation.Key... keys) {
         var arguments = Stream.concat(Stream.of(stage), Stream.of(keys)).toList();
@@ -94,6 +101,7 @@ public record ClusterJob(
     public String silentAdvice(Host host, Cluster cluster) {
         return switch (name.get(0)) {
             case APPLY -> ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host));
+            case RENEW -> "; or go on without it: " + Remedy.RENEW_WITHOUT.in(cluster, List.of(host));
             case RESET_CLUSTER -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
             case RESET_HOSTS -> ", or name it in " + Remedy.LEAVING.in(cluster);
             case RESTORE ->
@@ -129,9 +137,10 @@ public record ClusterJob(
      *
      * @param recipe the recipe that applies definitions
      * @param inventory is not asked for a reset, which must work without the definition's files
+     * @param named the same without downloads, for a job that sends no program
      * @param more the names of hosts that are allowed to be absent, in addition to those of the plan
      */
-    public static Job of(Plan plan, Recipe recipe, Files inventory, Set<String> more, Restores restores)
+    public static Job of(Plan plan, Recipe recipe, Files inventory, Files named, Set<String> more, Restores restores)
             throws InterruptedException {
         var absent = new HashSet<>(plan.absent());
         absent.addAll(more);
@@ -143,6 +152,7 @@ public record ClusterJob(
                 + Shown.plain(String.join(" ", name)) + "): plan again");
         return switch (name.get(0)) {
             case APPLY -> apply(recipe, inventory.get(), absent);
+            case RENEW -> renew(arguments, named.get(), absent);
             case RESET_CLUSTER -> resetCluster(absent);
             case RESET_HOSTS ->
                 resetHosts(arguments.stream().map(plan.cluster()::host).toList(), absent);

@@ -4,7 +4,6 @@ import io.kha.KhaException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
-import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
@@ -66,7 +65,7 @@ public final class Issuer {
             var utils = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(
-                    Extension.keyUsage, true, new KeyUsage(usage(pair) | KeyUsage.keyCertSign | KeyUsage.cRLSign));
+                    Extension.keyUsage, true, new KeyUsage(usage(pair.getPublic()) | KeyUsage.keyCertSign | KeyUsage.cRLSign));
             builder.addExtension(
                     Extension.subjectKeyIdentifier, false, utils.createSubjectKeyIdentifier(pair.getPublic()));
         } catch (IOException | GeneralSecurityException e) {
@@ -77,31 +76,40 @@ public final class Issuer {
 
     /** Makes a leaf certificate with a new key. The certificate ends no later than its CA. */
     public Leaf leaf(CertificateAuthority authority, LeafRequest request, Instant now) {
+        var pair = keys.make();
+        return new Leaf(certificate(authority, request, pair.getPublic(), now), Keys.write(pair));
+    }
+
+    /** Makes a certificate with the key and the names of an earlier one. */
+    public String extended(CertificateAuthority authority, LeafRequest request, String earlier, Instant now) {
+        return certificate(authority, request.namedAs(earlier), Certificates.first(earlier).getPublicKey(), now);
+    }
+
+    private String certificate(CertificateAuthority authority, LeafRequest request, PublicKey key, Instant now) {
         var ca = Certificates.first(authority.certificate());
         var end = earlier(now.plus(request.validity()), ca.getNotAfter().toInstant());
         if (!end.isAfter(now)) {
             throw new KhaException("the CA \"" + ca.getSubjectX500Principal().getName() + "\" expired at "
                     + ca.getNotAfter().toInstant() + " and can no longer sign certificates; give or make a new CA");
         }
-        var pair = keys.make();
         var subject = new X500NameBuilder(BCStyle.INSTANCE);
         request.organizations().forEach(o -> subject.addRDN(BCStyle.O, new DERUTF8String(o)));
         subject.addRDN(BCStyle.CN, new DERUTF8String(request.commonName())); // a plain string with # would be hex
 
         try {
             var issuer = new JcaX509CertificateHolder(ca).getSubject();
-            var builder = builder(issuer, now.minus(BACKDATED), end, subject.build(), pair.getPublic());
-            builder.addExtension(Extension.keyUsage, true, new KeyUsage(usage(pair)));
+            var builder = builder(issuer, now.minus(BACKDATED), end, subject.build(), key);
+            builder.addExtension(Extension.keyUsage, true, new KeyUsage(usage(key)));
             addExtensions(builder, request, ca);
-            return new Leaf(sign(builder, Keys.read(authority.key()).getPrivate()), Keys.write(pair));
+            return sign(builder, Keys.read(authority.key()).getPrivate());
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalStateException("a certificate extension cannot be encoded", e);
         }
     }
 
-    private static int usage(KeyPair pair) {
+    private static int usage(PublicKey key) {
         return KeyUsage.digitalSignature
-                | (pair.getPublic().getAlgorithm().equals("RSA") ? KeyUsage.keyEncipherment : 0);
+                | (key.getAlgorithm().equals("RSA") ? KeyUsage.keyEncipherment : 0);
     }
 
     private static void addExtensions(X509v3CertificateBuilder builder, LeafRequest request, X509Certificate ca)

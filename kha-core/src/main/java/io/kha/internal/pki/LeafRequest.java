@@ -65,6 +65,12 @@ public record LeafRequest(
         return new LeafRequest(profile, commonName, List.of(group), addresses, names, validity);
     }
 
+    /** A copy with the names and addresses that a certificate has. */
+    public LeafRequest namedAs(String certificate) {
+        var has = host(profile, commonName, LeafCheck.names(certificate));
+        return new LeafRequest(profile, commonName, organizations, has.addresses, has.names, validity);
+    }
+
     /** A copy with another validity. */
     public LeafRequest validity(Duration validity) {
         return new LeafRequest(profile, commonName, organizations, addresses, names, validity);

@@ -41,6 +41,22 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
         return found(Highlight.DRIFT, step -> lapsed(step, edits));
     }
 
+    /** The history has no secrets, so only the hosts show that a secret file has changed. */
+    List<Highlight> secretFiles(List<Highlight> edits) {
+        var files = plan.fleet().cluster().system().files();
+        var secret = files.entrySet().stream()
+                .filter(file -> file.getValue().content() instanceof Content.Hidden)
+                .map(Map.Entry::getKey)
+                .filter(path -> edits.stream().noneMatch(edit -> edit.subject().contains(path)))
+                .toList();
+        return found(Highlight.DUE, step -> Optional.of(Lists.only(Op.WriteFile.class, plan.ops().apply(step)).stream()
+                        .map(Op.WriteFile::path)
+                        .filter(secret::contains)
+                        .toList())
+                .filter(paths -> !paths.isEmpty() && hosts.runs(hosts.named(step.host())))
+                .map(paths -> "the secret in " + Lists.few(paths) + " differs from the definition's"));
+    }
+
     private boolean changes(PlannedStep step) {
         return plan.ops().apply(step).stream().anyMatch(Op::changes);
     }

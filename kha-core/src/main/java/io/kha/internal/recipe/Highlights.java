@@ -6,6 +6,7 @@ import io.kha.internal.definition.Edits;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.util.Build;
@@ -33,7 +34,7 @@ public final class Highlights {
             return List.of();
         }
         var hosts = new PlanHosts(plan.fleet());
-        var purpose = Purpose.of(plan.fleet().cluster(), plan.steps(), hosts, applies);
+        var purpose = RenewalRecipe.is(plan.recipe()) ? Purpose.RENEWAL : Purpose.of(plan.fleet().cluster(), plan.steps(), hosts, applies);
         var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : List.<Highlight>of();
         return refused ? changes : Lists.concat(purpose, changes, Effects.of(plan, hosts));
     }
@@ -67,6 +68,8 @@ public final class Highlights {
         if (edits.isEmpty()) {
             var secrets = form.needs().isEmpty() ? "" : "; its secrets and programs are not compared";
             all.add(said("unchanged", "the definition is unchanged since " + named(last) + secrets));
+        } else {
+            all.addAll(drift.secretFiles(edits));
         }
         if (!unfinished.isEmpty()) {
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
@@ -164,7 +167,7 @@ public final class Highlights {
                         Highlight.of(Highlight.EDIT, list + "." + name, "", name, List.of(), "+ " + role + " " + name));
     }
 
-    private static String named(History.Entry entry) {
+    static String named(History.Entry entry) {
         return "revision " + entry.number() + " ("
                 + Instant.parse(entry.began()).truncatedTo(ChronoUnit.SECONDS) + ", by " + entry.author() + ")";
     }

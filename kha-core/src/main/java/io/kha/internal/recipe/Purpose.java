@@ -15,6 +15,8 @@ import java.util.List;
 
 /** What a plan is for, unless it brings a running cluster to its definition. */
 final class Purpose {
+    static final List<Highlight> RENEWAL = said("renew", "renews certificates, and applies no edit of the definition");
+
     private Purpose() {}
 
     static List<Highlight> of(Cluster cluster, List<PlannedStep> steps, PlanHosts hosts, boolean applies) {

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.node.PulledImages;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.node.WorkersBehind;
 import io.kha.internal.recipe.removal.RemovedHosts;
+import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.runtime.BoundDocker;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.RemovedApis;
@@ -70,7 +71,8 @@ public final class Reviews {
 
     /** The problems by their topics. {@code refused} tells whether the plan has an error already. */
     public static List<Problem> of(Draft plan, Review ofOperation, boolean refused) {
-        var reviews = new ArrayList<>(OF_EVERY_PLAN);
+        // The others judge the definition's edits, which a renewal leaves pending.
+        var reviews = new ArrayList<>(RenewalRecipe.is(plan.recipe()) ? List.of(new Review(Topic.DISRUPTION, Outages::warnings)) : OF_EVERY_PLAN);
         for (var placement : plan.recipe().placements()) {
             var step = placement.step();
             if ((step instanceof Reviewer ? step : STANDARD.get(step.id())) instanceof Reviewer reviewer) {

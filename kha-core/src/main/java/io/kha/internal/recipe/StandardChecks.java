@@ -27,6 +27,7 @@ import io.kha.internal.recipe.network.FlannelLeasesCheck;
 import io.kha.internal.recipe.node.ImagesCheck;
 import io.kha.internal.recipe.node.KubeletCheck;
 import io.kha.internal.recipe.node.SigningKeys;
+import io.kha.internal.recipe.node.VersionsCheck;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.rotation.RotationCheck;
 import io.kha.internal.recipe.runtime.ContainerdCheck;
@@ -61,6 +62,7 @@ public final class StandardChecks {
                 new ContainerdHolds(),
                 new ImagesCheck(),
                 new KubeletCheck(),
+                new VersionsCheck(),
                 new UnitsCheck(),
                 new ControllerManagerCheck(),
                 new FlannelLeasesCheck(),
@@ -78,6 +80,6 @@ public final class StandardChecks {
 
     /** The parts of a status that need no Kubernetes API. */
     public static List<StatusPart> statusParts() {
-        return List.of(new OsPart(), new EtcdPart(), new TimerPart(), new VipPart(), new CertificatesPart());
+        return List.of(new OsPart(), new EtcdPart(), new TimerPart(), new VipPart(), new CertificatesPart(), new UnfinishedPart());
     }
 }

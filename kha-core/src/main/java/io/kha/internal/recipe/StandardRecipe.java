@@ -449,6 +449,7 @@ public final class StandardRecipe {
                 turn.oneAtATime(EncryptionStage::masters, EncryptionStage.KEYS),
                 turn.oneAtATime(EncryptionStage::masters, EncryptionStage.FIRST));
         var rewritten = turn.oneAtATime(EncryptionStage::masters, EncryptionStage.REWRITTEN);
+        turn.oneAtATime(EncryptionStage::lastMasterFirst, EncryptionStage.ENDED);
         var addons = turn.oneAtATime(Pending::upgradableMasters, new AddonsUpgraded());
         var nodes = Done.all(repair, containerd,
                 turn.on(DrainingStep::hosts, Drains.KUBELET).rolling(paced),

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public enum Remedy {
     // Operations
     PLAN("kha.plan(cluster)", "`kha plan`"),
+    APPLY("kha.plan(cluster)", "`kha apply`"),
     NEW_PLAN("a new plan of kha.plan(cluster)", "the definition again"),
     PLAN_ABSENT("kha.plan(cluster, name)", "`kha apply --absent NAME`"),
     PLAN_WITHOUT("plan(cluster, %s)", "--absent %s"),
@@ -48,6 +49,8 @@ public enum Remedy {
             "it does not contain: run `kha restore FILE`"),
     UNDO_RESTORE("kha.undoRestore(cluster)", "`kha restore --undo`"),
     UNDO_AGAIN("call undoRestore again", "run `kha restore --undo` again"),
+    RENEW("kha.renew(cluster)", "`kha renew`"),
+    RENEW_WITHOUT("renew(cluster, %s)", "`kha renew --absent %s`"),
     ROTATE("kha.rotate", "`kha rotate`"),
     ROTATE_STAGE("kha.rotate(cluster, Rotation.%s)", "`kha rotate %s`"),
     ROTATE_KEYS("kha.rotate(cluster, Rotation.%s, keys)", "`kha rotate %s KEY..`"),

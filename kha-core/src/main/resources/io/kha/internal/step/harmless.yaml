@@ -91,7 +91,8 @@
   steps: [pki/authorities, pki/service-accounts, pki/linked, binaries/trust, kubeadm/join]
   ops: [write /etc/kubernetes/pki/*, write /etc/kubernetes/kubelet.conf, run ln -sfn * /etc/kubernetes/pki]
 - why: a certificate, its key or a kubeconfig is replaced by a new one from the cluster's authorities
-  steps: [pki/etcd-client, pki/etcd-members, etcd/renewed, binaries/certificates, binaries/kubeconfigs, binaries/expired, binaries/signed,
+  steps: [renew/certificates, renew/control-plane, renew/node,
+    pki/etcd-client, pki/etcd-members, etcd/renewed, binaries/certificates, binaries/kubeconfigs, binaries/expired, binaries/signed,
     binaries/control-plane-set, binaries/node-set, kubeadm/expired, kubeadm/renewed, kubelet/certificate, kubelet/expired, settings/kubelet,
     settings/kubelet-state]
   ops: [write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*.crt, write */pki/kubelet*,

@@ -46,6 +46,7 @@ class ChaptersTest {
             "addons",
             "agents",
             "restore",
+            "renewal",
             "diagnosis",
             "");
 

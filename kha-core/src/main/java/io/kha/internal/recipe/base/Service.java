@@ -59,11 +59,17 @@ public record Service(String unit, Map<String, String> files, List<String> execu
         // Also a unit that gets only another mode is newer than what systemd has read.
         var newer = ops.stream()
                 .anyMatch(op -> op instanceof Op.WriteFile file && file.path().startsWith("/etc/systemd/"));
+        ops.addAll(started(seen, newer));
+        return ops;
+    }
+
+    /** The same without writing the files; {@code newer} tells whether systemd has to read them again. */
+    public List<Op> started(Seen seen, boolean newer) {
         var dropIn = uses.contains("")
                 ? List.<Op>of(NeededOps.written(
                         dropIn(), "0644", new Content.Later("the digest of the settings and certificates")))
                 : NeededOps.text(seen, dropIn(), DigestDropIn.dropIn(digest()));
-        ops.addAll(dropIn);
+        var ops = new ArrayList<>(dropIn);
         var state = seen.unit(unit);
         ops.addAll(NeededOps.unmasked(seen, unit));
         if (newer || !dropIn.isEmpty() || state.needsReload()) {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.binaries;
 
 import io.kha.Cluster;
+import io.kha.ConfigFile;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.Service;
@@ -18,6 +19,7 @@ import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.ProxyFiles;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -30,6 +32,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -116,19 +120,43 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
         return List.of("inactive", "failed").contains(seen.unit(program.unit()).active());
     }
 
-    private List<Op> ops(Seen seen, boolean known) {
-        if (Settled.get(seen, Read.text(DigestDropIn.path(program.unit()))).isEmpty()) {
-            return List.of(); // an earlier step of the plan starts the program
-        }
+    /** The digests of what the program reads at its start, without those of the definition's files that it does not get. */
+    private List<String> uses(Seen seen, BiPredicate<String, ConfigFile> gets) {
         var uses = new ArrayList<>(
                 certificates().map(file -> seen.get(file).sha256()).toList());
         Stream.of(Kubeadm.Component.values())
                 .filter(component -> component.name().equals(program.name()))
                 .flatMap(component -> HostFileReaders.paths(cluster, host, component).stream())
-                .forEach(file ->
-                        uses.add(Objects.requireNonNull(cluster.system().files().get(file))
-                                .fingerprint(cluster.name())));
+                .forEach(path -> {
+                    var file = Objects.requireNonNull(cluster.system().files().get(path));
+                    if (gets.test(path, file)) {
+                        uses.add(file.fingerprint(cluster.name()));
+                    }
+                });
         proxy().forEach(file -> uses.add(seen.get(file).sha256()));
+        return uses;
+    }
+
+    /**
+     * Restarts the program with its present files if it has other certificates, unless it was stopped. The digest is of those files, so an
+     * apply restarts it again only for an edit.
+     */
+    public List<Op> restartAsItIs(Seen seen) {
+        var uses = uses(seen, (path, file) -> seen.file(path).sha256().equals(file.content().sha256()));
+        if (program == UnitProgram.KUBELET) {
+            uses.add(RuntimeReady.cgroupDriver(seen, cluster));
+        }
+        var files = new TreeMap<>(service(ProgramsPlaced.path(program, cluster, inventory), NodeFlags.Found.NOTHING, uses).files());
+        files.replaceAll((path, wanted) -> seen.text(path));
+        var ops = new Service(program.unit(), files, List.of(), uses).started(seen, false);
+        return isOff(seen) || (ops.isEmpty() && health().isWell(seen)) ? List.of() : Lists.with(ops, health().await());
+    }
+
+    private List<Op> ops(Seen seen, boolean known) {
+        if (Settled.get(seen, Read.text(DigestDropIn.path(program.unit()))).isEmpty()) {
+            return List.of(); // an earlier step of the plan starts the program
+        }
+        var uses = uses(seen, (file, wanted) -> true);
         var found = NodeFlags.Found.NOTHING;
         if (program == UnitProgram.KUBELET) {
             found = new NodeFlags.Found(

@@ -42,10 +42,10 @@ public final class KubeconfigsWritten extends NamedStep {
     }
 
     /** Controller-manager and scheduler use their own apiserver, which in an upgrade is never older than they are. */
-    private static List<File> files(Host host, Cluster cluster) {
+    private static List<File> files(List<UnitProgram> programs, Host host, Cluster cluster) {
         var endpoint = "https://" + cluster.endpoint().hostPort();
         var files = new ArrayList<File>();
-        for (var program : HostUnit.programs(host, cluster)) {
+        for (var program : programs) {
             if (program == UnitProgram.APISERVER) {
                 files.add(new File(Kubeconfig.ADMIN, UnitCertificates.ADMIN, endpoint));
             } else if (program != UnitProgram.FLANNELD) {
@@ -60,7 +60,12 @@ public final class KubeconfigsWritten extends NamedStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return files(scope.host(), scope.cluster()).stream()
+        return reads(HostUnit.programs(scope.host(), scope.cluster()), scope);
+    }
+
+    /** The reads for {@link #outdated}. */
+    public static List<Read<?>> reads(List<UnitProgram> programs, Scope scope) {
+        return files(programs, scope.host(), scope.cluster()).stream()
                 .<Read<?>>flatMap(file -> Stream.of(file.embedded(), file.present()))
                 .toList();
     }
@@ -69,15 +74,20 @@ public final class KubeconfigsWritten extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         return Decision.of(
                 "kubeconfigs are missing or have earlier certificates",
-                files(seen.host(), fleet.cluster()).stream()
-                        .filter(file -> isOutdated(file, seen))
-                        .map(file -> write(file, fleet.cluster()))
-                        .toList());
+                outdated(HostUnit.programs(seen.host(), fleet.cluster()), seen, fleet.cluster()));
+    }
+
+    /** Writes those kubeconfigs of these programs that lack their present certificates. */
+    public static List<Op> outdated(List<UnitProgram> programs, Seen seen, Cluster cluster) {
+        return files(programs, seen.host(), cluster).stream()
+                .filter(file -> isOutdated(file, seen))
+                .map(file -> write(file, cluster))
+                .toList();
     }
 
     /** Writes all kubeconfigs of a host anew. */
     public static List<Op> all(Host host, Cluster cluster) {
-        return files(host, cluster).stream().map(file -> write(file, cluster)).toList();
+        return files(HostUnit.programs(host, cluster), host, cluster).stream().map(file -> write(file, cluster)).toList();
     }
 
     private static boolean isOutdated(File file, Seen seen) {

@@ -86,10 +86,15 @@ public final class UnitCertificates {
 
     /** The certificates of a host that only clusters from binaries have. */
     public static List<LeafFiles> own(Host host, Cluster cluster) {
+        return own(HostUnit.programs(host, cluster), host, cluster);
+    }
+
+    /** The same for a host that runs these programs. */
+    public static List<LeafFiles> own(List<UnitProgram> programs, Host host, Cluster cluster) {
         var all = new ArrayList<LeafFiles>();
-        HostUnit.programs(host, cluster).forEach(program -> all.addAll(of(program, host, cluster)));
+        programs.forEach(program -> all.addAll(of(program, host, cluster)));
         all.remove(EtcdClientCertificate.LEAF);
-        if (cluster.masters().contains(host)) {
+        if (programs.contains(UnitProgram.APISERVER)) {
             all.add(ADMIN);
         }
         return all;

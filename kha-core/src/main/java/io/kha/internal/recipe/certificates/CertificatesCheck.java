@@ -143,14 +143,18 @@ public final class CertificatesCheck extends NamedCheck {
                         host.name(),
                         "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
                         renewed
-                                ? "apply a plan; kha renews expired certificates over SSH, and needs no running API for that"
+                                ? renewal(fleet.cluster()) + "; kha renews expired certificates over SSH, and needs no running API for that"
                                 : remedy(host, path, fleet.cluster())
                                         + (isEtcds(path)
                                                         && !fleet.cluster().etcdMembers().stream()
                                                                 .allMatch(fleet::answers)
-                                                ? ". While a member of etcd does not answer, kha puts this off as long as it can"
+                                                ? ". While a member of etcd does not answer, an apply puts this off as long as it can"
                                                 : "")),
                 renewed ? Sign.EXPIRED : Sign.NONE));
+    }
+
+    static String renewal(Cluster cluster) {
+        return cluster.binaries().isPresent() || Release.of(cluster).isMaintained() ? Remedy.RENEW.applied(cluster) : "apply a plan";
     }
 
     private static Duration soon(Lifetime life) {
@@ -195,7 +199,7 @@ public final class CertificatesCheck extends NamedCheck {
                 || isEtcds(path)
                 || path.equals(KubeletServing.FILE)
                 || (MASTER.contains(path) && Release.of(cluster).isMaintained())) {
-            return "apply a plan; kha renews the certificate when less than "
+            return renewal(cluster) + "; kha renews the certificate when less than "
                     + cluster.pki().renewBefore().toDays() + " days are left";
         }
         var file = path.substring(path.lastIndexOf('/') + 1);

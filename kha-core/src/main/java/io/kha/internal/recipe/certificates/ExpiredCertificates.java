@@ -13,9 +13,6 @@ import java.util.stream.Stream;
 
 /** Makes a report name expired certificates once, as the cause of what else fails. */
 public final class ExpiredCertificates {
-    private static final String CONSEQUENCE = "the cause may be the expired certificates that " + CertificatesCheck.ID
-            + " reports: apply a plan first, then verify again";
-
     private static final int NAMED = 5;
 
     private final List<Finding> expired;
@@ -47,7 +44,7 @@ public final class ExpiredCertificates {
         var others = symptoms.stream()
                 .filter(symptom -> !symptom.is(Sign.EXPIRED))
                 .map(symptom ->
-                        mayCause(symptom) ? symptom.worded(symptom.finding().what(), CONSEQUENCE) : symptom);
+                        mayCause(symptom) ? symptom.worded(symptom.finding().what(), "the cause may be the expired certificates that " + CertificatesCheck.ID + " reports: " + CertificatesCheck.renewal(cluster) + " first, then verify again") : symptom);
         return Stream.concat(Stream.of(new Symptom(merged(), Sign.EXPIRED)), others)
                 .toList();
     }

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 
 /** Renews kubeadm's certificates before their end, one master at a time, and restarts the programs that use them. */
 public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, Disruptive {
-    private static final Unfinished UNFINISHED = new Unfinished("renewal");
+    public static final Unfinished UNFINISHED = new Unfinished("renewal");
     private static final List<Read.Certificates> CERTIFICATES = Stream.of(
                     "pki/apiserver.crt",
                     "pki/apiserver-kubelet-client.crt",

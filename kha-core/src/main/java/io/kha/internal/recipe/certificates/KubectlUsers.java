@@ -3,12 +3,14 @@ package io.kha.internal.recipe.certificates;
 import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.recipe.base.Settled;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -47,8 +49,26 @@ public final class KubectlUsers extends NamedStep {
                     + " [ ! -e config ] || { stat -L -c '%a %u:%g' config; grep -aoE '" + FIELDS
                     + "' config; }; exit 0";
 
+    private final boolean renewing;
+
     public KubectlUsers() {
+        this(false);
+    }
+
+    private KubectlUsers(boolean renewing) {
         super(StepId.KUBEADM_KUBECTL_USERS, "users have a kubeconfig");
+        this.renewing = renewing;
+    }
+
+    /** Only replaces the copies of those users whom the last apply had too. */
+    public static KubectlUsers renewing() {
+        return new KubectlUsers(true);
+    }
+
+    private static boolean wasApplied(String user, Fleet fleet) {
+        return History.of(fleet).applied().stream()
+                .flatMap(last -> YamlTrees.ifReadable(last.definition()).stream())
+                .allMatch(tree -> tree.at("/kubeadm/kubectlUsers").toString().contains('"' + user + '"'));
     }
 
     private static Read.Command read(String user) {
@@ -78,7 +98,7 @@ public final class KubectlUsers extends NamedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (fleet.cluster().kubeadm().kubectlUsers().isEmpty()) {
+        if (fleet.cluster().kubeadm().kubectlUsers().isEmpty() || (renewing && !Roles.isMaster(seen))) {
             return Decision.satisfied();
         }
         var admin = seen.get(Roles.ADMIN).secret();
@@ -133,11 +153,14 @@ public final class KubectlUsers extends NamedStep {
                 .collect(Collectors.toSet());
     }
 
-    private static Decision decide(Seen seen, Fleet fleet, Set<String> admin, Content content) {
+    private Decision decide(Seen seen, Fleet fleet, Set<String> admin, Content content) {
         var ops = new ArrayList<Op>();
         for (var user : fleet.cluster().kubeadm().kubectlUsers()) {
             var answer = seen.get(read(user));
             var lines = answer.out().lines().toList();
+            if (renewing && !(onlyOurs(Set.copyOf(lines), admin) && wasApplied(user, fleet))) {
+                continue;
+            }
             if (!answer.ok() || lines.size() < 2) {
                 return Decision.refused(
                         seen.host().name(),

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.certificates;
 
+import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
@@ -22,7 +23,7 @@ import java.util.List;
  */
 public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
     /** Begun by the steps that replace expired certificates, which cannot wait themselves because the API comes back later. */
-    static final Unfinished AWAITED = new Unfinished("node-back");
+    public static final Unfinished AWAITED = new Unfinished("node-back");
 
     /** A kubelet renews its lease every ten seconds. */
     private static final String RENEWED =
@@ -45,7 +46,13 @@ public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
         if (Roles.isMaster(seen)) {
             ops.add(Apiservers.awaitReady(host, fleet.cluster()));
         }
-        // At the server of the kubelet's kubeconfig: a new endpoint of the definition comes later.
+        ops.add(reports(host));
+        ops.add(new Op.Remove(AWAITED.read().path()));
+        return Decision.change("certificates of the node had expired", ops);
+    }
+
+    /** Waits at the server of the kubelet's kubeconfig: a new endpoint of the definition comes later. */
+    public static Op reports(Host host) {
         var reports = List.of(
                 "bash",
                 "-c",
@@ -56,12 +63,10 @@ public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
                 "--request-timeout=5s",
                 "get",
                 "--raw=/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/" + host.name());
-        ops.add(new Op.Await(
+        return new Op.Await(
                 "the kubelet of " + host + " reports to the API (journalctl -u kubelet)",
                 Awaiting.NODE.by(reports),
                 Duration.ofMinutes(8),
-                Duration.ofSeconds(1)));
-        ops.add(new Op.Remove(AWAITED.read().path()));
-        return Decision.change("certificates of the node had expired", ops);
+                Duration.ofSeconds(1));
     }
 }

@@ -116,6 +116,15 @@ public final class ServingCertificate {
         return KubeletCertificates.issue("serving", KubeletServing.FILE, request, seen.host(), fleet);
     }
 
+    /** Renews the certificate that a node has, if it is due, with the same names. */
+    public static List<Op> renewal(Seen seen, Fleet fleet) {
+        var has = seen.get(CERTIFICATE);
+        var request = request(seen.host(), List.of(), fleet.cluster());
+        return Roles.isNode(seen) && CaFiles.CLUSTER.isDue(has, request, fleet)
+                ? List.of(UNREAD.begin(), KubeletCertificates.issue("serving", FILE.path(), request.namedAs(has), seen.host(), fleet))
+                : List.of();
+    }
+
     private static LeafRequest request(Host node, List<String> further, Cluster cluster) {
         return KubeletCertificates.serving(node, Lists.concat(KubeletServing.names(cluster, node), further))
                 .validity(cluster.pki().leafValidity());

@@ -69,7 +69,12 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
     }
 
     private Unfinished unfinished() {
-        return new Unfinished("restart-" + programs.get(0).stem());
+        return marker(programs.get(0));
+    }
+
+    /** The marker of the step whose first program this is. */
+    public static Unfinished marker(UnitProgram first) {
+        return new Unfinished("restart-" + first.stem());
     }
 
     private Decision decide(Seen seen, Fleet fleet, boolean known) {

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** Refuses hosts that are unfit for a cluster, before any host is changed. */
 public final class HostFacts extends NamedStep implements Reviewer {
     private static final Read.Command USER = Read.command("id", "-u");
-    static final Read.Command CLOCK = Read.passing("date", "+%s");
+    public static final Read.Command CLOCK = Read.passing("date", "+%s");
     private static final Read.File IDENTITY = Read.text("/etc/machine-id");
     private static final Read.File CLAIMED = Read.text(Notes.CLUSTER);
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,15}");
@@ -142,7 +142,7 @@ public final class HostFacts extends NamedStep implements Reviewer {
     }
 
     /** Refuses a host whose clock differs too much from the controller's. */
-    static Optional<Decision> clock(Seen seen) {
+    public static Optional<Decision> clock(Seen seen) {
         long time = seconds(seen).orElseThrow(() -> CommandOutput.unknown(seen, CLOCK));
         var ahead = time - seen.answered(CLOCK).getEpochSecond();
         var behind = seen.asked(CLOCK).getEpochSecond() - time;

@@ -44,6 +44,9 @@ public final class ApiserverFilesPlaced extends NamedStep {
             if (foreign.isPresent()) {
                 return EncryptionFile.foreign(seen, foreign.get());
             }
+            if (EncryptionFile.isRewriteNoted(fleet)) { // a new master may outlive those that know
+                ops.add(EncryptionFile.REWRITE.begin());
+            }
             ops.addAll(EncryptionFile.write(first(fleet), seen, cluster));
         }
         return Decision.of("a file is missing", ops);

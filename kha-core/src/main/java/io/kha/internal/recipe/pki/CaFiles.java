@@ -8,6 +8,8 @@ import io.kha.Rotation;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.KeyMaker;
+import io.kha.internal.pki.LeafCheck;
+import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
@@ -96,6 +98,21 @@ public enum CaFiles {
                         "make these masters reachable, or remove them from the definition"));
     }
 
+    /** Whether this CA has issued a certificate for the request's subject, and it has expired or expires soon. */
+    public boolean isDue(String leaf, LeafRequest request, Fleet fleet) {
+        var before = fleet.cluster().pki().renewBefore();
+        return !leaf.isEmpty() && ControlPlane.existing(fleet)
+                .filter(master -> LeafCheck.isDue(leaf, request, fleet.seen(master).text(certificate()), fleet.now(), before))
+                .isPresent();
+    }
+
+    /** The given CA, unless the masters have another one, which a rotation has yet to replace. */
+    private Optional<Authority> givenInUse(Fleet fleet) {
+        return given(fleet.cluster()).filter(it -> present(fleet).isEmpty()
+                || present(fleet).containsKey(Content.of(it.certificate()).sha256())
+                || present(fleet).containsKey(Content.of(read(it).certificate()).sha256()));
+    }
+
     /** Makes certificates with the kind of keys that the definition asks for. */
     public static Issuer issuer(Source source, Cluster cluster) {
         return new Issuer(
@@ -119,7 +136,7 @@ public enum CaFiles {
     /** The CA: the given one, else the existing one, else a new one. */
     public Cell<CertificateAuthority> cell(Fleet fleet) {
         return new Cell<>("ca/" + commonName, origin(fleet), making -> {
-            var given = given(fleet.cluster());
+            var given = givenInUse(fleet);
             if (given.isPresent()
                     && RotationNote.of(fleet).isEmpty()) { // a rotation decides when the given CA begins to sign
                 return read(given.get());

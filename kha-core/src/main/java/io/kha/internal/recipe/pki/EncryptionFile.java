@@ -2,6 +2,7 @@ package io.kha.internal.recipe.pki;
 
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.UnitFiles;
@@ -20,6 +21,10 @@ import java.util.regex.Pattern;
 /** The keys for Secrets on a master. */
 public final class EncryptionFile {
     public static final Read.File READ = Read.file(EncryptionConfig.PATH);
+    
+    /** On every master until all Secrets are stored again. It is empty until then; the master that has done it writes so into its own. */
+    public static final Unfinished REWRITE = new Unfinished("secrets");
+
     private static final Pattern FLAG = Pattern.compile("--" + EncryptionConfig.FLAG + "=([^\\s\"']+)");
 
     private EncryptionFile() {}
@@ -55,6 +60,10 @@ public final class EncryptionFile {
                 seen.host().name(),
                 "the apiserver decrypts with the keys in " + path + ", which the definition would take from it",
                 "name that file in the apiserver's flag " + EncryptionConfig.FLAG + ", and give no encryptionKeys");
+    }
+
+    public static boolean isRewriteNoted(Fleet fleet) {
+        return Apiservers.existing(fleet).stream().anyMatch(master -> fleet.seen(master).get(REWRITE.read()).exists());
     }
 
     /** Whether a running apiserver has other keys than the definition. */

@@ -94,6 +94,18 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
         return unknown.why() == UnknownRead.Why.UNSETTLED && unknown.read().equals(Read.text(ca.certificate()));
     }
 
+    /** The operations that give the certificate a new end, and keep its key. */
+    public List<Op> extended(Seen seen, Fleet fleet) {
+        if (OutsideAuthority.outside(fleet.cluster())) {
+            return ops(seen, fleet);
+        }
+        var has = seen.text(certificate());
+        var wanted = request.validity(fleet.cluster().pki().leafValidity());
+        var cell = new Cell<String>(path + "@" + seen.host(), "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
+                .extended(making.value(ca.cell(fleet)), wanted, has, making.now()));
+        return List.of(NeededOps.written(certificate(), "0644", fleet.cells().content(cell, Content::of)));
+    }
+
     /** The operations that make a new certificate. */
     public List<Op> ops(Seen seen, Fleet fleet) {
         if (OutsideAuthority.outside(fleet.cluster())) {

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.settings.EncryptionStage;
 import io.kha.internal.recipe.settings.EtcdServersListed;
 import io.kha.internal.recipe.settings.SettingsStep;
@@ -189,12 +190,8 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
             ops.addAll(NeededOps.text(seen, RestoreProgress.BEGUN.path(), ""));
         }
         // The backup may have Secrets in the clear, or with an earlier key.
-        if (first
-                && !EncryptionStage.masters(cluster).isEmpty()
-                && ControlPlane.existing(fleet)
-                        .or(() -> ControlPlane.firstMaster(fleet))
-                        .equals(Optional.of(seen.host()))) {
-            ops.add(EncryptionStage.REWRITE.begin());
+        if (first && EncryptionStage.masters(cluster).contains(seen.host())) {
+            ops.add(EncryptionFile.REWRITE.begin());
         }
         var running = Components.of(cluster).units(seen.host()).stream()
                 .filter(unit -> Roles.isNode(seen)

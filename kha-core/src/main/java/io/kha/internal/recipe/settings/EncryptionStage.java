@@ -1,10 +1,13 @@
 package io.kha.internal.recipe.settings;
 
+import static io.kha.internal.recipe.pki.EncryptionFile.REWRITE;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Unfinished;
@@ -21,10 +24,12 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +39,8 @@ import java.util.Set;
 public enum EncryptionStage implements MaintenanceStep, Disruptive {
     KEYS(StepId.ENCRYPTION_KEYS, "the apiserver has the definition's keys and no other"),
     FIRST(StepId.ENCRYPTION_FIRST, "the apiserver encrypts with the first key"),
-    REWRITTEN(StepId.ENCRYPTION_REWRITTEN, "all Secrets are encrypted with the first key");
-
-    public static final Unfinished REWRITE = new Unfinished("secrets");
+    REWRITTEN(StepId.ENCRYPTION_REWRITTEN, "all Secrets are encrypted with the first key"),
+    ENDED(StepId.ENCRYPTION_ENDED, "the master no longer notes that Secrets have to be stored again");
 
     private final String id;
     private final String title;
@@ -48,6 +52,13 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
 
     public static List<Host> masters(Cluster cluster) {
         return cluster.kubeadm().encryptionKeys().isEmpty() ? List.of() : cluster.masters();
+    }
+
+    /** The note that says "done" goes last, or the others would ask for the work again. */
+    public static List<Host> lastMasterFirst(Cluster cluster) {
+        var masters = new ArrayList<>(masters(cluster));
+        Collections.reverse(masters);
+        return masters;
     }
 
     @Override
@@ -62,10 +73,10 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
-        return this == REWRITTEN ? Set.of() : Set.of(Outage.APISERVER_RESTART);
+        return this == REWRITTEN || this == ENDED ? Set.of() : Set.of(Outage.APISERVER_RESTART);
     }
 
-    private Unfinished restart() {
+    public Unfinished restart() {
         return new Unfinished(id.replace('/', '-'));
     }
 
@@ -82,17 +93,26 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
                     case KEYS -> keys(seen, fleet);
                     case FIRST -> first(seen, fleet);
                     case REWRITTEN ->
-                        Decision.of(
-                                "the first key has changed",
-                                seen.get(REWRITE.read()).exists()
-                                        ? List.of(
-                                                rewrite(seen, fleet),
-                                                new Op.Remove(REWRITE.read().path()))
-                                        : List.of());
+                        rewritten(seen, fleet);
+                    case ENDED -> Decision.of("the Secrets are stored again", isRewritten(fleet) ? NeededOps.removed(seen, REWRITE.read().path()) : List.of());
                 };
         return decision instanceof Decision.Change && !ControlPlane.allAnswer(fleet)
                 ? ControlPlane.needsAll(fleet, "a change of encryption keys")
                 : decision;
+    }
+
+    private static Decision rewritten(Seen seen, Fleet fleet) {
+        var note = REWRITE.read().path();
+        if (!Roles.isMaster(seen)) {
+            return Decision.of("the host joins after the Secrets are stored again", NeededOps.removed(seen, note));
+        }
+        return EncryptionFile.isRewriteNoted(fleet) && isFirstMaster(seen, fleet) && !isRewritten(fleet)
+                ? Decision.change("the first key has changed", rewrite(seen, fleet), NeededOps.written(note, "0644", Content.of("done\n")))
+                : Decision.satisfied();
+    }
+
+    private static boolean isRewritten(Fleet fleet) {
+        return ControlPlane.existing(fleet).filter(first -> fleet.seen(first).get(REWRITE.read()).size() > 0).isPresent();
     }
 
     private Decision keys(Seen seen, Fleet fleet) {
@@ -146,9 +166,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
                     "the apiserver cannot be given the keys, because its settings are unknown",
                     "plan again when the API answers and no upgrade is due");
         }
-        if (isFirstMaster(seen, fleet)) {
-            ops.add(0, REWRITE.begin());
-        }
+        ops.add(0, REWRITE.begin());
         return Decision.change(first + " does not encrypt yet", ops);
     }
 

@@ -49,7 +49,7 @@ public final class Pending {
     private Pending() {}
 
     /** Whether kha upgrades such a cluster: only with programs that kha brings. */
-    static boolean isUpgradable(Cluster cluster) {
+    public static boolean isUpgradable(Cluster cluster) {
         return Release.of(cluster).isMaintained() && !(cluster.programs() instanceof Programs.Present);
     }
 

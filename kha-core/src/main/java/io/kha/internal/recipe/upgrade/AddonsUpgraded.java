@@ -24,7 +24,7 @@ import java.util.List;
  * upgraded master looks, so the work is not lost with a master; the first finds something to do.
  */
 public final class AddonsUpgraded extends FixedReadsStep implements MaintenanceStep {
-    static final Unfinished DUE = new Unfinished("addons");
+    public static final Unfinished DUE = new Unfinished("addons");
 
     public AddonsUpgraded() {
         super(StepId.UPGRADE_ADDONS, "kube-proxy and the DNS run with their new images", List.of(DUE.read()));

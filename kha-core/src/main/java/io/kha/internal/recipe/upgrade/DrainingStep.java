@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Work on a host while its node is drained: masters and etcd members one at a time, then a first worker, then workers in batches. */
 public abstract class DrainingStep extends NamedStep implements BatchedStep, EvictingStep, Disruptive {
@@ -59,6 +60,11 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
 
     /** The work. After an interruption it is done again from the start. */
     abstract List<Op> work(Seen seen, Fleet fleet);
+
+    /** One of these exists from the beginning of a drain until the node has passed its gates. */
+    public final Stream<Unfinished> markers() {
+        return Stream.of(unfinished, gates.marker());
+    }
 
     /** All hosts in the order of their turns. */
     public static List<Host> hosts(Cluster cluster) {

@@ -1,0 +1,21 @@
+package io.kha.cli;
+
+import io.kha.Cluster;
+import io.kha.Kha;
+import io.kha.Plan;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+@Command(
+        name = "renew",
+        description = "Renews the certificates that are due, and changes nothing else.",
+        footer = {"%nExample, for a nightly job:", "  kha renew --yes"})
+final class Renew extends ChangingCommand {
+    @Mixin
+    private Absent absent = new Absent();
+
+    @Override
+    Plan plan(Kha kha, Cluster cluster) {
+        return kha.renew(cluster, absent.names());
+    }
+}

@@ -1,0 +1,108 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.Version;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.certificates.KubeadmRenewed;
+import io.kha.internal.recipe.certificates.NodeBack;
+import io.kha.internal.recipe.components.ServingCertificate;
+import io.kha.internal.recipe.components.UnitsRestarted;
+import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.node.VersionsCheck;
+import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.renewal.RenewalRead;
+import io.kha.internal.recipe.restore.RestoreFinished;
+import io.kha.internal.recipe.restore.RestoreProgress;
+import io.kha.internal.recipe.settings.EncryptionStage;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.recipe.upgrade.AddonsUpgraded;
+import io.kha.internal.recipe.upgrade.DrainingStep;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.render.UnitProgram;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.StatusPart;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the work that has begun and not ended. Between two hosts no marker exists, so versions and the history are asked too. */
+final class UnfinishedPart implements StatusPart {
+    private record Marked(String kind, String what, List<Unfinished> markers) {}
+
+    private static final Marked UPGRADE = new Marked("upgrade", "the new version is not in place everywhere", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
+    private static final Marked RENEWAL = new Marked("renewal", "programs may still use their earlier certificates",
+            List.of(KubeadmRenewed.UNFINISHED, NodeBack.AWAITED, ServingCertificate.UNREAD, RenewalRead.UNITS));
+    private static final List<Marked> ALL = List.of(
+            RENEWAL,
+            UPGRADE,
+            new Marked("drain", "the node has not come back from its drain, and may be cordoned",
+                    Drains.ALL.stream().flatMap(DrainingStep::markers).toList()),
+            new Marked("settings", "changed settings are not in force yet", Stream.concat(
+                    Stream.of(SettingGroup.values()).map(Unfinished::of),
+                    Stream.of(UnitProgram.values()).map(UnitsRestarted::marker)).toList()),
+            new Marked("encryption", "some Secrets may be unencrypted, or encrypted with an earlier key",
+                    List.of(EncryptionFile.REWRITE, EncryptionStage.KEYS.restart())));
+
+    @Override
+    public Collection<Host> hosts(Cluster cluster) {
+        return cluster.hosts();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Lists.concat(Roles.reads(), RestoreProgress.READS));
+        reads.add(VersionsCheck.kubeletRead(scope.cluster()));
+        ALL.forEach(work -> work.markers.forEach(marker -> reads.add(marker.read())));
+        return scope.cluster().masters().contains(scope.host())
+                ? Lists.concat(reads, Pending.versionReads(), Lists.with(History.READS, RotationNote.READ))
+                : reads;
+    }
+
+    @Override
+    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+        var cluster = fleet.cluster();
+        if (!cluster.hosts().stream().filter(fleet::answers).findFirst().equals(Optional.of(seen.host()))) {
+            return; // the first adds for all
+        }
+        var restore = new RestoreFinished().findings(fleet);
+        restore.forEach(it -> status.unfinished("restore", List.of(), it.what(), it.remedy()));
+        if (!restore.isEmpty()) {
+            return; // any other command would be refused
+        }
+        RotationNote.of(fleet).ifPresent(note -> status.unfinished("rotation", List.of(), note.state(), note.remedy(cluster)));
+        var versions = VersionsCheck.running(fleet);
+        for (var work : ALL) {
+            var hosts = fleet.answering(cluster.hosts()).stream()
+                    .filter(host -> work.markers.stream().anyMatch(marker -> fleet.seen(host).get(marker.read()).exists())
+                            || (work.equals(UPGRADE) && isBehind(fleet.seen(host), versions, cluster)))
+                    .map(Host::name)
+                    .toList();
+            if (!hosts.isEmpty()) {
+                var remedy = work.equals(RENEWAL) ? Remedy.RENEW.applied(cluster) : VersionsCheck.remedy(fleet);
+                status.unfinished(work.kind, hosts, work.what, remedy);
+            }
+        }
+        History.of(fleet).newest().filter(last -> !last.ended()).ifPresent(last ->
+                status.unfinished("apply", List.of(), Highlights.named(last) + " has not ended", VersionsCheck.remedy(fleet)));
+    }
+
+    private static boolean isBehind(Seen seen, Map<Host, Version> controlPlanes, Cluster cluster) {
+        return !cluster.holdsVersion(seen.host())
+                && Pending.isUpgradable(cluster)
+                && VersionsCheck.kubelet(seen, cluster)
+                        .filter(own -> controlPlanes.values().stream().anyMatch(other -> !other.equals(own)))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,75 @@
+package io.kha.internal.recipe.node;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.Version;
+import io.kha.internal.nodes.KubeletSkew;
+import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.UnitProgram;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Compares the version of each control plane with the definition's. Kubelets do not tell, because they are upgraded later. */
+public final class VersionsCheck extends NamedCheck {
+    public VersionsCheck() {
+        super("control-plane/version", Cluster::masters, Pending.versionReads());
+    }
+
+    /** The version of each master's control plane. */
+    public static Map<Host, Version> running(Fleet fleet) {
+        var versions = new LinkedHashMap<Host, Version>();
+        Apiservers.existing(fleet).forEach(master -> versions.put(master, Pending.runningVersion(fleet.seen(master), fleet.cluster())
+                .flatMap(KubeletSkew::version)
+                .orElse(fleet.cluster().kubernetes())));
+        return versions;
+    }
+
+    public static Read<?> kubeletRead(Cluster cluster) {
+        return cluster.binaries().isPresent() ? Read.text(UnitProgram.KUBELET.unitPath()) : KubernetesPresent.KUBELET;
+    }
+
+    public static Optional<Version> kubelet(Seen seen, Cluster cluster) {
+        if (!Roles.isNode(seen)) {
+            return Optional.empty();
+        }
+        return cluster.binaries().isPresent()
+                ? orDefined(Pending.unitVersion(UnitProgram.KUBELET, seen, cluster), cluster)
+                : KubeletSkew.version(KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET)));
+    }
+
+    public static Optional<Version> orDefined(Optional<String> other, Cluster cluster) {
+        return KubeletSkew.version(other.orElse(cluster.kubernetes().toString()));
+    }
+
+    /** How an apply is made. None goes back to an earlier minor version. */
+    public static String remedy(Fleet fleet) {
+        var version = running(fleet).values().stream()
+                .max(Comparator.naturalOrder())
+                .filter(newest -> newest.minor() > fleet.cluster().kubernetes().minor());
+        return version.map(newest -> "set " + Remedy.SET_VERSION.in(fleet, newest) + ", and ").orElse("")
+                + Remedy.APPLY.applied(fleet.cluster());
+    }
+
+    @Override
+    public List<Finding> findings(Fleet fleet) {
+        var wanted = fleet.cluster().kubernetes();
+        return running(fleet).entrySet().stream()
+                .filter(has -> !has.getValue().equals(wanted))
+                .map(has -> error(
+                        has.getKey().name(),
+                        "the control plane has Kubernetes " + has.getValue() + ", but the definition has " + wanted,
+                        remedy(fleet)))
+                .toList();
+    }
+}

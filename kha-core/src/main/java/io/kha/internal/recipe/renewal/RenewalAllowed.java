@@ -1,0 +1,75 @@
+package io.kha.internal.recipe.renewal;
+
+import io.kha.internal.recipe.binaries.SettingsKept;
+import io.kha.internal.recipe.host.HostFacts;
+import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.pki.AuthoritiesPlaced;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.recipe.pki.ServiceAccountKeysPlaced;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.releases.Release;
+import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Refuses a renewal on hosts of another cluster, without the CAs, or with a clock by which the certificates would not be valid yet. */
+final class RenewalAllowed extends NamedStep implements Reviewer {
+    RenewalAllowed() {
+        super(StepId.RENEW_ALLOWED, "the certificates can be renewed");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.concat(
+                Lists.with(History.READS, HostFacts.CLOCK),
+                new AuthoritiesPlaced().reads(scope),
+                new SettingsKept().reads(scope));
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var foreign = Ownership.refusal(seen.host(), fleet);
+        if (foreign.isPresent()) {
+            return Decision.refused(foreign.get().where(), foreign.get().what(), foreign.get().remedy());
+        }
+        if (cluster.binaries().isEmpty() && !Release.of(cluster).isMaintained()) {
+            return Decision.refused(
+                    "kubernetes",
+                    "kha does not renew the certificates of kubeadm " + cluster.kubernetes(),
+                    "verify the cluster: the findings say how to renew each by hand");
+        }
+        boolean signs = OutsideAuthority.outside(cluster)
+                || CaFiles.of(cluster).stream().allMatch(ca -> ca.masterWithKey(fleet).isPresent());
+        if (!signs || ControlPlane.existing(fleet).isEmpty()) {
+            return Decision.refused(
+                    "masters",
+                    "no master that answers has a control plane with the cluster's CAs",
+                    "use a definition that names a running master of the cluster");
+        }
+        // Kubeconfigs of units get the definition's endpoint, which no apply could change either.
+        if (UnitProgram.KUBELET.hosts(cluster).contains(seen.host())
+                && new SettingsKept().decide(seen, fleet) instanceof Decision.Refused refused) {
+            return refused;
+        }
+        return Ownership.hasName(seen.host(), fleet)
+                ? HostFacts.clock(seen).orElseGet(Decision::satisfied)
+                : Decision.satisfied();
+    }
+
+    /** A rotation has the same rules as in an apply. */
+    @Override
+    public Review review() {
+        return new ServiceAccountKeysPlaced().review();
+    }
+}

@@ -1,0 +1,5 @@
+/** The renewal of certificates without an apply. */
+@NullMarked
+package io.kha.internal.recipe.renewal;
+
+import org.jspecify.annotations.NullMarked;
