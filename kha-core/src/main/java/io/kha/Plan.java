@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.PlanOrigin;
@@ -217,6 +218,11 @@ public final class Plan {
     /** The format that {@link #toJson()} writes: 4, or less if an earlier version of kha saved this plan. */
     public int format() {
         return basis.format;
+    }
+
+    /** Returns whether this plan was saved for another definition than it was read with. Its apply then fails, and changes nothing. */
+    public boolean isForAnotherDefinition() {
+        return saved && !origin.definition().isEmpty() && !origin.definition().equals(NormalForm.digest(cluster));
     }
 
     /** Returns whether this plan was read from a document. */

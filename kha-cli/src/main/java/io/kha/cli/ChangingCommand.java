@@ -109,7 +109,7 @@ abstract class ChangingCommand extends ClusterCommand {
                             Map.of("outcome", "refused", "changes", earlierChanges, "problems", plan.problems())));
             return Main.FAILED;
         }
-        if (plan.isEmpty()) {
+        if (plan.isEmpty() || plan.isForAnotherDefinition()) { // nothing to approve
             // A saved plan fails if the hosts need something by now, and the history may lack the definition.
             var outcome = kha.apply(plan, event -> {
                 if (event instanceof Event.Warned) {

@@ -28,6 +28,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Base64;
@@ -304,6 +305,24 @@ class MainTest {
         try (var files = Files.list(folder)) {
             assertEquals(4, files.count(), "no part of a file is left");
         }
+    }
+
+    @Test
+    void aPlanOfAnotherDefinitionIsRefusedOnceAndUnseen_andARenewalLeavesTheEdit() throws IOException {
+        var file = Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        kha(0, "apply --yes");
+        Files.writeString(file, ONE_MASTER + "system: {sysctl: {vm.max_map_count: 262144}}");
+        kha(2, "plan --out ./plan.json");
+        kha(0, "renew --yes").says("no changes");
+        fleet.advance(Duration.ofDays(350));
+        kha(0, "renew --yes").says("renews certificates");
+
+        Files.writeString(file, ONE_MASTER);
+        kha(0, "plan");
+        var refused = kha(1, "apply ./plan.json").says("max_map_count");
+        var all = refused.out() + refused.err();
+        assertEquals(2, all.split("saved for another", -1).length, all);
+        assertFalse(all.contains("Steps:"), all);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.kha.Cancellation;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Event;
+import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Outcome;
@@ -57,11 +58,12 @@ public final class Engine implements AutoCloseable {
         var facts = facts(cluster, job.leftAlone(cluster));
         var planner = planner(cluster, job, facts);
         var plan = planner.result(connections.executions() - before);
-        var highlights = job.highlights(planner.draft(), !plan.errors().isEmpty());
-        return job.identified(
-                plan.withHighlights(
-                        highlights.stream().map(facts.redactor()::clean).toList()),
-                view(cluster, facts, Inventory.EMPTY));
+        var highlights = highlights(job, planner, facts, !plan.errors().isEmpty());
+        return job.identified(plan.withHighlights(highlights), view(cluster, facts, Inventory.EMPTY));
+    }
+
+    private static List<Highlight> highlights(Job job, Planner planner, Facts facts, boolean refused) {
+        return job.highlights(planner.draft(), refused).stream().map(facts.redactor()::clean).toList();
     }
 
     private Planner planner(Cluster cluster, Job job, Facts facts) throws InterruptedException {
@@ -98,7 +100,7 @@ public final class Engine implements AutoCloseable {
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
                             why -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
-                    .or(() -> SavedPlanCheck.stale(given, fresh, planner))
+                    .or(() -> SavedPlanCheck.stale(given, fresh, planner, () -> highlights(job, planner, facts, true)))
                     .or(() -> job.needless(given, fresh, fleet));
             if (stale.isPresent()) {
                 var failure = stale.get();

@@ -1,12 +1,12 @@
 package io.kha.internal.engine;
 
 import io.kha.Failure;
+import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
-import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.step.Refusal;
@@ -23,7 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares a saved plan with a plan made now. The new plan may need less, for example after a run that was aborted, but never more. Hosts
@@ -56,13 +58,12 @@ final class SavedPlanCheck {
     }
 
     /** Why the saved plan cannot be applied; empty if it covers everything that is needed now. */
-    static Optional<Failure> stale(Plan saved, Plan now, Planner planner) {
-        var definition = PlanOrigin.of(saved).definition();
-        if (!definition.isEmpty() && !definition.equals(NormalForm.digest(saved.cluster()))) {
+    static Optional<Failure> stale(Plan saved, Plan now, Planner planner, Supplier<List<Highlight>> edits) {
+        if (saved.isForAnotherDefinition()) {
             return Optional.of(Refusal.of(
                     saved.cluster().name(),
                     "plan",
-                    "the plan was saved for another definition: a setting differs, or a manifest, values or a file that the definition names",
+                    "the plan was saved for another definition: " + difference(saved, edits.get()),
                     "apply it with the definition that it was made for, or plan again with this one"));
         }
         var missing = MissingSteps.refusal(saved, step -> planner.ops(step).isPresent());
@@ -85,6 +86,23 @@ final class SavedPlanCheck {
                 .findFirst()
                 .or(() -> LossBounds.refusal(saved, now.steps()))
                 .map(why -> Refusal.of(why.host(), why.step(), otherBuild(saved) + why.said(), why.remedy()));
+    }
+
+    /** A plan lacks its definition, but one with steps has that definition's edits since the last apply. */
+    private static String difference(Plan saved, List<Highlight> now) {
+        var sides = Stream.concat(only("the plan", saved.highlights(), now), only("this definition", now, saved.highlights()))
+                .collect(Collectors.joining(", and "));
+        return sides.isEmpty() || saved.isEmpty() || saved.revision() == 0
+                ? "a setting differs, or a manifest, values or a file that the definition names"
+                : Shown.visible(sides);
+    }
+
+    private static Stream<String> only(String side, List<Highlight> own, List<Highlight> other) {
+        var edits = own.stream()
+                .filter(it -> it.kind().equals(Highlight.EDIT) && !other.contains(it))
+                .map(it -> "\"" + it + "\"")
+                .toList();
+        return edits.isEmpty() ? Stream.empty() : Stream.of("only " + side + " has " + Lists.few(edits));
     }
 
     /** Scripts and reads change between builds, which is then the likely cause. */

@@ -107,9 +107,12 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
      * differ, a step that would send them is needless although the plan has never run.
      */
     Optional<Failure> needless(Plan plan, Plan now, Fleet fleet) {
+        if (!records() || (plan.format() > 2 && !plan.updatesHistory())) {
+            return Optional.empty();
+        }
         // Without a history nothing tells whether it has run, and a first run can change hosts before there is one.
         boolean unknown = plan.revision() == 0 || History.of(fleet).newest().isEmpty();
-        if (!records() || (plan.format() > 2 && !plan.updatesHistory()) || (unknown && !now.isEmpty())) {
+        if (unknown && !now.isEmpty()) {
             return Optional.empty();
         }
         var form = form(fleet);
