@@ -7,7 +7,6 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
-import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Hosts;
 import io.kha.Kha;
@@ -204,7 +203,7 @@ class ChangedClusterTest {
                 .isEmpty());
         refuses(kha.rotate(cluster, Rotation.DISTRUST_OLD), "Rotation.ISSUE_NEW");
         refuses(kha.rotate(cluster, Rotation.ISSUE_NEW, Rotation.Key.ETCD_CA), "this call names [ETCD_CA]");
-        refuses(kha.plan(cluster.with(c -> c.masters(masters))), "wait for its end");
+        refuses(kha.rotate(cluster.with(c -> c.masters(masters)), Rotation.ISSUE_NEW), "not part of the cluster");
         refuses(kha.rotate(cluster.with(c -> c.workers(List.of())), Rotation.ISSUE_NEW), "would lose the API");
         var worker = fleet.host("ip-10-0-0-11");
         fleet.cut(worker);
@@ -218,15 +217,10 @@ class ChangedClusterTest {
         worker.delete("/var/lib/kha/rotation-nodes");
         kha.apply(kha.rotate(cluster, Rotation.ISSUE_NEW)).orThrow();
         fleet.crash(fleet.host(masters.get(0).name()));
-        refuses(
-                kha.plan(cluster.with(c -> c.masters(masters.subList(1, 4)).leaving(masters.subList(0, 1)))),
-                "only in Etcd.external().members");
-        var rest = cluster.with(c -> c.masters(masters.subList(1, 3))
-                .etcd(Etcd.external().members(masters.subList(1, 4)))
-                .leaving(masters.subList(0, 1)));
+        var rest = cluster.with(c -> c.masters(masters.subList(1, 4)).leaving(masters.subList(0, 1)));
         kha.apply(kha.plan(rest)).orThrow();
         kha.apply(kha.rotate(rest, Rotation.DISTRUST_OLD)).orThrow();
-        Converged.to(kha, rest.with(c -> c.masters(masters.subList(1, 4))));
+        Converged.check(kha, rest);
     }
 
     @Tag("slow")

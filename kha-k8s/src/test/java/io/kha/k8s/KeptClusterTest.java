@@ -346,13 +346,15 @@ class KeptClusterTest {
     }
 
     @Test
-    void aResetDuringARotationWarnsThatTheHostCannotJoinYet() {
+    void aResetDuringARotationLetsTheHostJoinAgain() {
         given(cluster);
         kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.FRONT_PROXY_CA))
                 .orThrow();
         var plan = kha.resetHosts(cluster, workers.get(0).name());
         assertEquals(List.of(), plan.errors());
-        assertTrue(plan.problems().toString().contains("cannot join again until the rotation has ended"), plan::diff);
+        kha.apply(plan).orThrow();
+        kha.apply(kha.plan(cluster)).orThrow();
+        assertEquals(List.of(), kha.rotate(cluster, Rotation.ISSUE_NEW).errors());
     }
 
     @Test

@@ -191,6 +191,13 @@ class RecordedNodePlansTest extends WithRecordedPlans {
         refusal("distrust-old/proven", withAnotherAuthority(Rotation.DISTRUST_OLD));
     }
 
+    @Test
+    void joinDuringRotation() {
+        running(c -> {});
+        kha.apply(rotation(Rotation.TRUST_BOTH)).orThrow();
+        record("two more masters", planWith(c -> c.masters(m1, m2, m3)));
+    }
+
     private Plan rotation(Rotation stage) {
         return kha.rotate(cluster, stage, Rotation.Key.CLUSTER_CA);
     }

@@ -21,6 +21,7 @@ import io.kha.internal.recipe.removal.ResetRecipe;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreAddons;
+import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reviewer.Draft;
@@ -122,7 +123,8 @@ public record ClusterJob(
     private Optional<Problem> warning(Fleet fleet) {
         return switch (name.get(0)) {
             case RESET_CLUSTER -> new Ownership(fleet).leftRunning();
-            case RESET_HOSTS -> ResetRecipe.withoutApi(fleet).or(() -> ResetRecipe.duringRotation(fleet));
+            case RESET_HOSTS -> ResetRecipe.withoutApi(fleet);
+            case ROTATE -> RotationAllowed.nothingToEnd(fleet).filter(any -> name.contains(Rotation.DISTRUST_OLD.name()));
             default -> Optional.empty();
         };
     }

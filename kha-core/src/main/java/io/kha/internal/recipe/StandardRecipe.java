@@ -126,6 +126,8 @@ import io.kha.internal.recipe.removal.HostReset;
 import io.kha.internal.recipe.removal.NodeStopped;
 import io.kha.internal.recipe.removal.NodesDeleted;
 import io.kha.internal.recipe.restore.RestoreFinished;
+import io.kha.internal.recipe.rotation.RotationJoined;
+import io.kha.internal.recipe.rotation.RotationKeysCopied;
 import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.runtime.ContainerdRestarted;
@@ -330,6 +332,7 @@ public final class StandardRecipe {
     /** The keys of service accounts come before the authorities, for which etcd waits: if etcd exists, every master has them. */
     private Keys keys() {
         steps.on(CertificatesLinked::nodes, new CertificatesLinked());
+        steps.on(MASTERS, new RotationKeysCopied());
         var accounts = steps.on(MASTERS, new ServiceAccountKeysPlaced());
         var authorities = steps.on(Where.when(cluster -> !OutsideAuthority.outside(cluster), MASTERS), new AuthoritiesPlaced());
         steps.on(Where.when(cluster -> cluster.binaries().isPresent(), HOSTS), new TrustPlaced()).after(accounts, authorities);
@@ -468,6 +471,7 @@ public final class StandardRecipe {
         var healthy = steps.on(STACKED_MASTERS, new StackedEtcdHealthy()).after(members);
         steps.on(STACKED_MASTERS, new EtcdDataMarked(StepId.STACKED_IDENTITY));
         var masters = steps.on(KUBEADM_MASTERS, KubeadmJoin.master()).after(changed.controlPlane());
+        steps.on(MASTERS, new RotationJoined());
         steps.on(MASTERS, new KubectlUsers());
         var workers = steps.on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker()).after(changed.controlPlane());
         return new Joined(Done.all(masters, workers), members, healthy);

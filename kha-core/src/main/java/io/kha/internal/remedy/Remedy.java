@@ -109,7 +109,6 @@ public enum Remedy {
     SET_ETCD_MODE(".etcd(Etcd.external(e -> e.%s()))", "`etcd: {mode: %s}`"),
     ETCD_FLAG("Etcd.%s().extraArgs(Map.of(\"%s\", \"%s\"))", "`extraArgs: {%2$s: %3$s}` in `etcd`"),
     ETCD_PEER_PORT(".peerPort(..)", "`etcd.peerPort`"),
-    ETCD_MEMBERS("Etcd.external().members(..)", "`etcd.members`"),
     DEFINE_EXTERNAL("define Etcd.external()", "remove `existing` or `stacked` from `etcd`"),
     DEFINE_STACKED("define Etcd.stacked()", "write `etcd: {stacked: true}`"),
     EXISTING_ETCD("Etcd.existing(..)", "`etcd.existing`"),

@@ -10,7 +10,6 @@ public enum Trait {
     RUNS_KUBEADM,
     /** Needs the endpoint of a cluster that exists. */
     JOINS,
-    ADDS_MASTER,
     /** Can change which nodes take ordinary pods. */
     CHANGES_NODES,
     DELETES_NODES,
@@ -32,6 +31,8 @@ public enum Trait {
     SETS_CONTROL_PLANE,
     /** Would write files with one authority only, so it has to wait for the end of a rotation. */
     NEEDS_ONE_AUTHORITY,
+    /** kubeadm signs with the first CA of a bundle and trusts only that, so all masters must have the same first one. */
+    NEEDS_ONE_SIGNER,
     /** Plans by what etcd holds now, so a restore leaves it to the next plan. */
     NEEDS_PRESENT_DATA,
     /** Stops waiting for a step that a user leaves out, as a {@link MaintenanceStep} does. */

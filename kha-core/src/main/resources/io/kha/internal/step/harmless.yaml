@@ -105,11 +105,14 @@
   ops: [write */.kube/config]
 - why: a rotation drops a key only after its proof that nothing uses it, and keeps a snapshot with the old keys
   steps: [stage/begun, stage/cluster-ca, stage/front-proxy-ca, stage/etcd-ca, stage/service-accounts, stage/signing, stage/certificates,
-    stage/tokens, stage/etcd, stage/control-plane, stage/nodes, stage/objects, stage/done, stage/cleared, stage/over]
+    stage/tokens, stage/etcd, stage/control-plane, stage/nodes, stage/objects, stage/done, stage/cleared, stage/over, rotation/joined]
   ops: [write /etc/kubernetes/*, remove /etc/kubernetes/pki/*, write /etc/systemd/system/kube*, write */pki/kubelet*,
     write /var/lib/kubelet/config.yaml, remove /var/lib/kha/rotation*, script kubeconfig,
-    script rotate-control-plane, script rotate-etcd, script rotate-kubelet, script rotate-tokens, patch */configmaps/cluster-info,
+    script rotate-control-plane, script rotate-etcd, script rotate-joined, script rotate-kubelet, script rotate-tokens, patch */configmaps/cluster-info,
     patch */configmaps/extension-apiserver-authentication]
+- why: a host of this cluster that is no node yet gets the keys of its running masters
+  steps: [rotation/keys]
+  ops: [write /etc/kubernetes/pki/*]
 - why: a key goes only after each Secret is stored with another, and a restore has the keys of its backup
   steps: [settings/files, encryption/first, encryption/keys, encryption/rewritten, restore/serving, restore/undone]
   ops: [write /etc/kubernetes/pki/kha-encryption.yaml]

@@ -59,7 +59,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                         program,
                         host,
                         program == UnitProgram.CONTROLLER_MANAGER
-                                ? RotationNote.withSigner(fleet.seen(host), fleet.cluster())
+                                ? RotationNote.withSigner(fleet.seen(host), fleet)
                                 : fleet.cluster(),
                         fleet.inventory()))
                 .toList();

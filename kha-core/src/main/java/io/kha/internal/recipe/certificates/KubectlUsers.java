@@ -102,6 +102,9 @@ public final class KubectlUsers extends NamedStep {
             return Decision.satisfied();
         }
         var admin = seen.get(Roles.ADMIN).secret();
+        if (admin == null && !Roles.isNode(seen) && RotationNote.of(fleet).isPresent()) {
+            return Decision.satisfied(); // its join waits for the stage
+        }
         return admin == null
                 ? Decision.refused(
                         seen.host().name(),

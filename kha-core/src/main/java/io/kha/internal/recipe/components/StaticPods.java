@@ -109,6 +109,14 @@ public record StaticPods(Cluster cluster) implements Components {
         return List.of(script.detached(Duration.ofMinutes(20), keys.makes()));
     }
 
+    /** Completes kubeadm's join of a master while the cluster has two CAs. */
+    public Op trustBundle(Host master) {
+        return HostScript.of("rotate-joined", RotationNote.SIGNER)
+                .awaiting(Awaiting.staticPods(List.of(MANAGER, UnitProgram.SCHEDULER.toString())))
+                .restarting(master, cluster)
+                .detached(Duration.ofMinutes(10), ApiLists.disturbedAnd(List.of(Roles.ADMIN)));
+    }
+
     @Override
     public List<Read<?>> reads(Scope scope) {
         return cluster.masters().contains(scope.host())

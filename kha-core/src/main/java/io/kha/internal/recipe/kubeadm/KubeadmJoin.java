@@ -167,7 +167,7 @@ public final class KubeadmJoin extends NamedStep {
             return Content.of(Kubeconfig.withClient(
                     fleet.cluster().name(),
                     "https://" + fleet.cluster().endpoint().hostPort(),
-                    making.value(ca).certificate(),
+                    CaFiles.CLUSTER.bundle(making.value(ca), fleet),
                     LeafRequest.bootstrap().commonName(),
                     leaf));
         });

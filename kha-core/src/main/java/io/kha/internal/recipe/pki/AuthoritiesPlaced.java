@@ -145,6 +145,7 @@ public final class AuthoritiesPlaced extends NamedStep {
         var keeper = ca.masterWithKey(fleet);
         var sameKey = keeper.isEmpty()
                 || keeper.get().equals(seen.host())
+                || RotationNote.of(fleet).filter(RotationNote::hasTwoSigners).isPresent()
                 || key.sha256().isEmpty() // a file that is only planned has no digest yet
                 || fleet.seen(keeper.get()).file(ca.key()).sha256().equals(key.sha256());
         var ops = new ArrayList<Op>();
@@ -157,8 +158,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                     ca.key(), "0600", fleet.cells().content(ca.cell(fleet), a -> Content.of(a.key()))));
         }
         if (!readable(certificate)) {
-            ops.add(NeededOps.written(
-                    ca.certificate(), "0644", fleet.cells().content(ca.cell(fleet), a -> Content.of(a.certificate()))));
+            ops.add(NeededOps.written(ca.certificate(), "0644", ca.trusted(fleet)));
         }
         return ops;
     }

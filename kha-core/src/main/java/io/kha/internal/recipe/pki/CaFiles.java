@@ -167,13 +167,15 @@ public enum CaFiles {
 
     /** What a host without the key has to trust: the CA, or both CAs of a rotation. */
     public Content trusted(Fleet fleet) {
-        return fleet.cells()
-                .content(
-                        cell(fleet),
-                        ca -> Content.of(RotationNote.of(fleet)
-                                .flatMap(note -> masterWithKey(fleet))
-                                .map(master -> fleet.seen(master).text(certificate()))
-                                .orElse(ca.certificate())));
+        return fleet.cells().content(cell(fleet), ca -> Content.of(bundle(ca, fleet)));
+    }
+
+    /** The same as text, given the CA that signs. */
+    public String bundle(CertificateAuthority signer, Fleet fleet) {
+        return RotationNote.of(fleet)
+                .flatMap(note -> masterWithKey(fleet))
+                .map(master -> fleet.seen(master).text(certificate()))
+                .orElse(signer.certificate());
     }
 
     /** The authorities whose keys the masters have. */

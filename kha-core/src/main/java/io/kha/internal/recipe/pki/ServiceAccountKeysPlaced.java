@@ -9,7 +9,6 @@ import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
-import io.kha.internal.step.Trait;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -91,11 +90,14 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep implements Re
                     "some masters do not answer, and one of them may have this file",
                     "make these masters reachable, or remove them from the definition");
         }
-        var cell = cell(fleet, keepers.stream().findFirst());
+        var keeper = keepers.stream().findFirst();
+        var cell = cell(fleet, keeper);
+        var both = keeper.filter(any -> RotationNote.of(fleet).isPresent())
+                .map(master -> fleet.seen(master).text(PUBLIC));
         return Decision.change(
                 "the keys are missing",
                 NeededOps.written(KEY, "0600", fleet.cells().content(cell, k -> Content.of(k.privateKey()))),
-                NeededOps.written(PUBLIC, "0600", fleet.cells().content(cell, k -> Content.of(k.publicKey()))));
+                NeededOps.written(PUBLIC, "0600", fleet.cells().content(cell, k -> Content.of(both.orElse(k.publicKey())))));
     }
 
     private static Cell<ServiceAccountKeys> cell(Fleet fleet, Optional<Host> keeper) {
@@ -117,6 +119,6 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep implements Re
 
     @Override
     public Review review() {
-        return new Review(Topic.ROTATION, plan -> Trait.REPLACES_DATA.isIn(plan.recipe()) ? List.of() : RotationNote.problems(plan.fleet(), plan.steps()));
+        return new Review(Topic.ROTATION, RotationNote::review);
     }
 }

@@ -14,7 +14,6 @@ import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.DrainsPaced;
@@ -75,9 +74,6 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                     "the host is a member of etcd",
                     "take the host out of the definition and name it in " + Remedy.LEAVING.in(fleet)
                             + ", which keeps etcd's quorum");
-        }
-        if (!cluster.leaving().contains(host)) {
-            RotationNote.of(fleet); // for the plan's warning
         }
         if (stepId == StepId.RESET_DRAINED && !fleet.answers(Fleet.API)) {
             return Decision.satisfied(); // nothing can be drained, and the reset stops the kubelet itself

@@ -8,9 +8,7 @@ import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
@@ -51,17 +49,6 @@ public final class ResetRecipe {
                         "the Kubernetes API does not answer, so the hosts are not drained, and their Nodes stay",
                         "if a host is not to join again, name it in " + Remedy.LEAVING.in(fleet) + " when the API is back"))
                 .filter(any -> !fleet.answers(Fleet.API));
-    }
-
-    /** Warns that hosts which are reset now cannot come back yet. */
-    public static Optional<Problem> duringRotation(Fleet fleet) {
-        return Known.orEmpty(() -> RotationNote.of(fleet))
-                .map(
-                        note -> Problem.warning(
-                                "rotation",
-                                note.state()
-                                        + ", and a host that is reset cannot join again until the rotation has ended",
-                                "end the rotation first; or take the host out of the definition after the reset, and put it back after the rotation"));
     }
 
     /** The hosts for which {@link #ofHosts} has made a plan; empty if it is another plan. */

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.rotation;
 
+import io.kha.Cluster;
 import io.kha.Rotation;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.Leaf;
@@ -10,6 +11,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -56,21 +58,34 @@ record RotatedKey(Rotation.Key key) {
         return List.of(aside("old.pem"), aside("new.key"), aside("new.pem"), RotationNote.SIGNER);
     }
 
+    /** All that a master can have of this key. */
+    List<String> files(Cluster cluster) {
+        return authority().map(CaFiles.of(cluster)::contains).orElse(true)
+                ? Lists.concat(List.of(signing(), trusted()), temporary())
+                : List.of();
+    }
+
     String before(Fleet fleet) {
-        return firstMaster(fleet).text(aside("old.pem")).strip() + "\n";
+        return keeper(fleet).text(aside("old.pem")).strip() + "\n";
     }
 
     String after(Fleet fleet) {
-        return firstMaster(fleet).text(aside("new.pem"));
+        return keeper(fleet).text(aside("new.pem"));
     }
 
-    private static Seen firstMaster(Fleet fleet) {
-        return fleet.seen(fleet.cluster().masters().get(0));
+    /** The first master that has the new key; one that has yet to join has none. */
+    private Seen keeper(Fleet fleet) {
+        var masters = fleet.cluster().masters();
+        return masters.stream()
+                .map(fleet::seen)
+                .filter(this::isMade)
+                .findFirst()
+                .orElseGet(() -> fleet.seen(masters.get(0)));
     }
 
     /** Whether the definition gives another authority than the one that the rotation has put aside. */
     boolean isOtherThanGiven(Fleet fleet) {
-        return isMade(firstMaster(fleet))
+        return isMade(keeper(fleet))
                 && authority()
                         .flatMap(ca -> ca.given(fleet.cluster()))
                         .filter(given -> !CaFiles.read(given).certificate().equals(after(fleet)))

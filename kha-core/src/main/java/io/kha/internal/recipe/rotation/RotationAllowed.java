@@ -3,16 +3,22 @@ package io.kha.internal.recipe.rotation;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.Problem;
 import io.kha.Rotation;
+import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.certificates.KubeadmExpired;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
+import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.settings.ControlPlaneSet;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
@@ -59,23 +65,38 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Pending.versionReads());
         reads.add(Read.text(Notes.RESTORE_BEGUN));
+        reads.add(Pending.UPGRADE.read());
         reads.addAll(Ownership.READS);
         reads.addAll(List.of(Read.text(Names.INIT_DOCUMENT), Read.text(Names.JOIN_DOCUMENT)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(EtcdMember.of(scope).membersRead());
         }
-        postponed(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
+        earlierWork(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
         return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
+        var note = RotationNote.of(fleet);
+        if (note.isEmpty() && stage == Rotation.DISTRUST_OLD) {
+            return Decision.satisfied(); // like any stage that is run again
+        }
         if (!cluster.outForRepair().isEmpty()) {
             return Repairs.refusal("a rotation needs all hosts", cluster.outForRepair(), cluster);
         }
-        var note = RotationNote.of(fleet);
-        if (seen.host().equals(Fleet.API)) { // a stage that was cut off may have to bring the API back
+        // A live host leaves only after its successor's join, which waits for this stage. etcd does not restart in it.
+        var joinsWait = note.filter(RotationNote::hasTwoSigners).isPresent();
+        if (seen.host().equals(Fleet.API)) {
+            var leaving = cluster.leaving().stream()
+                    .filter(host -> Known.asked(() -> Repairs.node(host, fleet))
+                            .filter(node -> !node.isMissingNode() && !(joinsWait && ReadyWorkloads.isReady(node)))
+                            .isPresent())
+                    .toList();
+            if (!leaving.isEmpty()) {
+                return Decision.refused(WHERE, "these nodes have not left yet: " + leaving, applyFirst(fleet));
+            }
+            // a stage that was cut off may have to bring the API back
             return note.map(RotationNote::done).orElse(true)
                     ? otherNodes(fleet, note.map(RotationNote::keys).orElse(keys))
                     : Decision.satisfied();
@@ -85,13 +106,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
             return Decision.refused(
                     foreign.get().where(), foreign.get().what(), foreign.get().remedy());
         }
-        if (!Ownership.isOurs(seen.host(), fleet) || (Where.isNode(cluster, seen.host()) && !Roles.isNode(seen))) {
-            return Decision.refused(
-                    seen.host().name(),
-                    "the host is not part of the cluster yet",
-                    note.isEmpty()
-                            ? "apply the definition first"
-                            : "leave the host out of the definition until the rotation has ended");
+        if (!Ownership.isOurs(seen.host(), fleet) || (Where.isNode(cluster, seen.host()) && mustJoin(seen, fleet))) {
+            return Decision.refused(seen.host().name(), "the host is not part of the cluster yet", applyFirst(fleet));
         }
         var other = note.stream()
                 .flatMap(now -> now.keys().stream())
@@ -105,9 +121,12 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         }
         if (note.map(RotationNote::keys).orElse(keys).contains(Rotation.Key.ETCD_CA)
                 && cluster.etcdMembers().contains(seen.host())) {
-            var strangers = new EtcdMember(cluster, seen.host(), fleet.inventory()).strangers(seen);
-            if (strangers.isPresent()) {
-                return strangers.get();
+            var member = EtcdMember.of(seen.host(), fleet);
+            var strangers = member.strangers(seen);
+            if (strangers.isPresent() && !joinsWait) {
+                return member.membership(seen).forgotten(cluster).isEmpty()
+                        ? Decision.refused(WHERE, "etcd still has members of leaving hosts", applyFirst(fleet))
+                        : strangers.get();
             }
         }
         if (note.isPresent() && !sameKeys(note.get())) {
@@ -130,9 +149,47 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                 .orElseGet(() -> beginning(seen, fleet));
     }
 
-    private static Stream<Step> postponed(Host host, Cluster cluster) {
+    /** Warns that the last stage has found no rotation, so that nobody takes its success for a revocation. */
+    public static Optional<Problem> nothingToEnd(Fleet fleet) {
+        return Known.orElse(() -> RotationNote.of(fleet).isEmpty(), false)
+                ? Optional.of(Problem.warning(WHERE, "no rotation is under way, so no key is dropped", begin(fleet)))
+                : Optional.empty();
+    }
+
+    private static String begin(Fleet fleet) {
+        return "to begin one, name at least one key in " + Remedy.ROTATE_KEYS.in(fleet, Rotation.TRUST_BOTH);
+    }
+
+    /** Whether a node has to join before the stage. A new master that has the keys waits until there is one signer again. */
+    private static boolean mustJoin(Seen seen, Fleet fleet) {
+        return Roles.isNode(seen)
+                ? RotationJoined.trustsOneCa(seen, fleet)
+                : RotationNote.of(fleet)
+                        .filter(RotationNote::hasTwoSigners)
+                        .filter(note -> note.keys().stream().allMatch(key -> new RotatedKey(key).isMade(seen)))
+                        .isEmpty();
+    }
+
+    /** An apply refuses a new CA before its rotation. During one it postpones an upgrade, and the joins that need it. */
+    private String applyFirst(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var apply = "apply " + Remedy.NEW_PLAN.in(fleet);
+        if (RotationNote.of(fleet).isEmpty()) {
+            var given = keys.stream()
+                    .flatMap(key -> CaFiles.of(key).stream())
+                    .anyMatch(ca -> ca.given(cluster).isPresent());
+            return "first " + apply + (given ? ", still without the new CA" : "");
+        }
+        return Apiservers.existing(fleet).stream()
+                .flatMap(master -> Pending.runningVersion(fleet.seen(master), cluster).stream())
+                .findFirst()
+                .map(version -> "set " + Remedy.SET_VERSION.in(fleet, version) + " until the rotation ends, and " + apply)
+                .orElse("first " + apply);
+    }
+
+    private static Stream<Step> earlierWork(Host host, Cluster cluster) {
         return KubeadmRenewed.masters(cluster).contains(host)
-                ? Stream.of(new ControlPlaneSet(), new KubeadmRenewed())
+                ? Stream.of(new ControlPlaneSet(), new KubeadmExpired())
                 : Stream.empty();
     }
 
@@ -148,11 +205,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         var cluster = fleet.cluster();
         var release = Release.of(cluster);
         if (stage != Rotation.TRUST_BOTH || keys.isEmpty()) {
-            return Decision.refused(
-                    WHERE,
-                    "no rotation is under way",
-                    "to begin one, name at least one key in " + Remedy.ROTATE_KEYS.in(fleet, Rotation.TRUST_BOTH)
-                            + ". If you have applied DISTRUST_OLD, that rotation has ended, and nothing is left to do");
+            return Decision.refused(WHERE, "no rotation is under way", begin(fleet));
         }
         if (!release.isMaintained() || (keys.contains(Rotation.Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
             return Decision.refused(
@@ -174,14 +227,18 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     "leave ETCD_CA out; to change the apiservers' credentials, give new ones to "
                             + Remedy.EXISTING_ETCD.in(fleet) + " and apply a plan");
         }
+        if (seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()) {
+            return Decision.refused(WHERE, "a restore has not ended", "first " + Remedy.RESTORE.applied(cluster));
+        }
         if (Pending.upgrade(fleet)
-                || seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()
-                || postponed(seen.host(), cluster)
+                || seen.get(Pending.UPGRADE.read()).exists()
+                || (Where.isNode(cluster, seen.host()) && Components.of(cluster).hasOtherKubelet(seen, fleet))
+                || earlierWork(seen.host(), cluster)
                         .anyMatch(step -> !(step.decide(seen, fleet) instanceof Decision.Satisfied))) {
             return Decision.refused(
                     WHERE,
-                    "an upgrade, a restore, a renewal or a change of settings is due, and could not run during the rotation",
-                    "apply that first");
+                    "an upgrade, a change of settings or the renewal of expired certificates has to end before a rotation",
+                    applyFirst(fleet));
         }
         var flags = Stream.of(Kubeadm.Component.values())
                 .flatMap(component -> cluster.kubeadm().extraArgs(component).keySet().stream())
@@ -237,6 +294,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                 : Decision.refused(
                         WHERE,
                         "these nodes are not in the definition, and would lose the API: " + String.join(", ", others),
-                        "add them to the definition; or drain and delete these nodes, and join them again after the rotation");
+                        "add them to the definition; or name " + String.join(", ", others) + " in "
+                                + Remedy.LEAVING.in(fleet) + ", and apply " + Remedy.NEW_PLAN.in(fleet)
+                                + "; or drain and delete these nodes");
     }
 }

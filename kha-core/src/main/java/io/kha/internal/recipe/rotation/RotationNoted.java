@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.rotation;
 
 import io.kha.Rotation;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -39,8 +40,9 @@ record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) imple
         var note = RotationNote.of(fleet);
         var due = note.map(now -> done ? now.stage() == stage : now.next() == stage && !now.isOver())
                 .orElse(stage == Rotation.TRUST_BOTH && !keys.isEmpty());
-        List<Op> ops =
-                due ? new RotationNote(note.map(RotationNote::keys).orElse(keys), stage, done).write(seen) : List.of();
+        List<Op> ops = due && Roles.isMaster(seen) // any other gets the note after its join
+                ? new RotationNote(note.map(RotationNote::keys).orElse(keys), stage, done).write(seen)
+                : List.of();
         return Decision.of("the note is missing", ops);
     }
 }

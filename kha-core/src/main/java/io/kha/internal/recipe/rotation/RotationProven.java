@@ -47,7 +47,7 @@ record RotationProven(Rotation stage) implements Step {
         var behind = RotationNote.keysIn(stage, fleet).stream()
                 .flatMap(key -> behind(new RotatedKey(key), seen, fleet))
                 .toList();
-        return behind.isEmpty()
+        return behind.isEmpty() || RotationJoined.isUnjoinedMaster(seen, fleet.cluster())
                 ? Decision.satisfied()
                 : Decision.refused(
                         seen.host().name(),

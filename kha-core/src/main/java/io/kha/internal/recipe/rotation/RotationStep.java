@@ -44,7 +44,12 @@ record RotationStep(Rotation stage, StepId step, String title, Function<Rotation
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         return switch (step) {
             case STAGE_SIGNING -> Set.of(Outage.NEW_SIGNER);
-            case STAGE_ETCD -> stage == Rotation.ISSUE_NEW ? Set.of() : Set.of(Outage.ETCD_RESTART);
+            case STAGE_ETCD ->
+                stage == Rotation.ISSUE_NEW
+                        ? Set.of()
+                        : cluster.etcd().isStacked()
+                                ? Set.of(Outage.ETCD_RESTART, Outage.APISERVER_RESTART)
+                                : Set.of(Outage.ETCD_RESTART);
             case STAGE_CONTROL_PLANE ->
                 stage == Rotation.DISTRUST_OLD
                         ? Set.of(Outage.APISERVER_RESTART, Outage.OLD_KEYS_DISTRUSTED)
@@ -71,11 +76,19 @@ record RotationStep(Rotation stage, StepId step, String title, Function<Rotation
         return reads;
     }
 
+    /** A master whose join waits for this stage has keys, but none of kubeadm's programs yet. */
+    private boolean isLeftToJoin(Seen seen, Cluster cluster) {
+        return (step == StepId.STAGE_CONTROL_PLANE
+                        || step == StepId.STAGE_NODES
+                        || (step == StepId.STAGE_ETCD && cluster.etcd().isStacked()))
+                && RotationJoined.isUnjoinedMaster(seen, cluster);
+    }
+
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var note = RotationNote.of(fleet).filter(now -> now.stage() == stage && !now.isOver());
         var marker = NeededOps.text(seen, marker(), stage + "\n");
-        var ops = note.isEmpty() || marker.isEmpty()
+        var ops = note.isEmpty() || marker.isEmpty() || isLeftToJoin(seen, fleet.cluster())
                 ? List.<Op>of()
                 : work.apply(new RotationWork(stage, note.get().keys(), seen, fleet));
         return ops.isEmpty()

@@ -1,14 +1,15 @@
 package io.kha.internal.recipe.state;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Kubeadm;
-import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -54,6 +55,11 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                 .max(Comparator.comparing(RotationNote::stage).thenComparing(RotationNote::done));
     }
 
+    /** Empty also if only files of the rotation itself are left. */
+    public static Optional<RotationNote> underWay(Fleet fleet) {
+        return of(fleet).filter(note -> !note.isOver());
+    }
+
     /** The keys for which the work of a stage is due or done; none if the rotation is elsewhere. */
     public static Set<Rotation.Key> keysIn(Rotation stage, Fleet fleet) {
         return of(fleet)
@@ -80,45 +86,42 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return done && stage == Rotation.DISTRUST_OLD;
     }
 
+    /** Whether some masters may sign and serve with the old keys, and others with the new. */
+    public boolean hasTwoSigners() {
+        return stage == Rotation.ISSUE_NEW && !done;
+    }
+
     public String state() {
         return "the rotation of " + keys + " has " + (done ? "ended" : "begun") + " the stage " + stage;
     }
 
     public String remedy(Cluster cluster) {
-        return Remedy.ROTATE_STAGE.applied(cluster, next());
+        var out = cluster.outForRepair().stream().map(Host::name).toList();
+        return (out.isEmpty()
+                        ? ""
+                        : Remedy.END_REPAIR.in(cluster, String.join(", ", out)) + ", apply " + Remedy.NEW_PLAN.in(cluster) + ", and ")
+                + Remedy.ROTATE_STAGE.applied(cluster, next());
     }
 
-    /** A further remedy for work that cannot wait: the replacement of a dead master, without which no stage runs. A restore names its own, after it has checked the backup. */
-    private static String otherWay(List<String> postponed, Cluster cluster) {
-
-        if (postponed.stream().noneMatch(Trait.ADDS_MASTER::isOf)
-                || cluster.leaving().isEmpty()) {
-            return "";
-        }
-        return cluster.etcd().isStacked()
-                ? "; if a master is dead, first let a second master leave with it, and add both places again after the rotation"
-                : "; if a master is dead, first name the new host only in " + Remedy.ETCD_MEMBERS.in(cluster)
-                        + ", and as a master after the rotation";
-    }
-
-    /** What other plans say during a rotation. */
-    public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps) {
-        var postponed = steps.stream()
-                .map(PlannedStep::id)
-                .filter(Trait.NEEDS_ONE_AUTHORITY::isOf)
-                .distinct()
-                .toList();
+    /** Postpones the steps of another plan that cannot run now, and warns of the rotation. A restore ends it. */
+    public static List<Problem> review(Reviewer.Draft plan) {
         try {
-            return of(fleet)
-                    .map(note -> postponed.isEmpty()
-                            ? Problem.warning("rotation", note.state(), note.remedy(fleet.cluster()))
-                            : Problem.error(
-                                    "rotation",
-                                    note.state() + ", and these steps have to wait for its end: "
-                                            + String.join(", ", postponed),
-                                    note.remedy(fleet.cluster()) + otherWay(postponed, fleet.cluster())))
-                    .stream()
-                    .toList();
+            var note = of(plan.fleet()).orElse(null);
+            if (note == null || Trait.REPLACES_DATA.isIn(plan.recipe())) {
+                return List.of();
+            }
+            var remedy = note.remedy(plan.fleet().cluster());
+            if (Trait.ENDS_RESTORE.isIn(plan.recipe()) && Trait.NEEDS_ONE_AUTHORITY.isAmong(plan.steps())) {
+                return List.of(Problem.error("rotation", note.state(), remedy)); // no part of an undo can wait
+            }
+            for (var step : plan.steps()) {
+                if (!note.isOver() && Trait.NEEDS_ONE_AUTHORITY.isOf(step.id())) {
+                    plan.postpone(step.id(), "the rotation has to end first", remedy);
+                } else if (note.hasTwoSigners() && Trait.NEEDS_ONE_SIGNER.isOf(step.id())) {
+                    plan.postpone(step.id(), "the rotation's stage has to end first", remedy);
+                }
+            }
+            return List.of(Problem.warning("rotation", note.state(), remedy));
         } catch (UnknownRead u) {
             return u.why() == UnknownRead.Why.UNASKED
                     ? List.of()
@@ -127,10 +130,9 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
     }
 
     /** The definition with which a master's units run: with the signer apart, while the cluster has two authorities. */
-    public static Cluster withSigner(Seen master, Cluster cluster) {
-        if (RotationNote.of(master)
-                        .filter(note -> note.stage() != Rotation.DISTRUST_OLD)
-                        .isEmpty()
+    public static Cluster withSigner(Seen master, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (of(fleet).filter(note -> note.stage() != Rotation.DISTRUST_OLD).isEmpty()
                 || !master.file(RotationNote.SIGNER).exists()) {
             return cluster;
         }

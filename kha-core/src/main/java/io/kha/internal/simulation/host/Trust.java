@@ -22,6 +22,11 @@ public final class Trust {
                 && Stream.of(ones.strip().split(END)).map(String::strip).noneMatch(others::contains);
     }
 
+    /** The first certificate or key of a host's file. kubeadm reads no other. */
+    public static String first(SimulatedHost host, String file) {
+        return host.text(PKI + file).split("(?<=-----\n)(?=-----BEGIN)", 2)[0];
+    }
+
     /** Requests a certificate from an authority on a host. */
     public static Leaf issue(SimulatedHost host, LeafRequest request, String authority) {
         var path = PKI + authority;

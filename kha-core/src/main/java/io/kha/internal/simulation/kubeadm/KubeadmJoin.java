@@ -14,6 +14,8 @@ import io.kha.internal.simulation.objects.Selectors;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -93,11 +95,16 @@ public final class KubeadmJoin implements Program {
         var api = ApiServers.in(host.fleet())
                 .at(host, endpoint)
                 .orElseThrow(() -> node.timedOut("no answer at " + endpoint));
-        var ca = api.host().text(Trust.PKI + "ca.crt");
-        if (!cluster.path("certificate-authority-data").asText().equals(Json.base64(ca))) {
+        if (!discovered(host, join).contains(Trust.first(api.host(), "ca.crt"))) {
             throw new OpFailure(1, "x509: certificate signed by unknown authority (" + path + ")");
         }
         return api;
+    }
+
+    private static String discovered(SimulatedHost host, ObjectNode join) {
+        var data = Json.read(host.text(join.at("/discovery/file/kubeConfigPath").asText()))
+                .at("/clusters/0/cluster/certificate-authority-data");
+        return new String(Base64.getDecoder().decode(data.asText()), StandardCharsets.UTF_8);
     }
 
     private static void certificates(SimulatedHost host, ApiServer api, ObjectNode cluster) {
@@ -114,7 +121,7 @@ public final class KubeadmJoin implements Program {
             }
         }
         for (var file : List.of("ca.crt", "sa.pub")) {
-            if (!host.text(Trust.PKI + file).equals(api.host().text(Trust.PKI + file))) {
+            if (!Trust.first(host, file).equals(Trust.first(api.host(), file))) {
                 throw new OpFailure(1, Trust.PKI + file + " is not the cluster's");
             }
         }
@@ -133,7 +140,7 @@ public final class KubeadmJoin implements Program {
         }
         node.phase("kubelet-start");
         if (!host.file(Trust.PKI + "ca.crt").exists()) {
-            node.write(Trust.PKI + "ca.crt", "0644", api.host().text(Trust.PKI + "ca.crt"));
+            node.write(Trust.PKI + "ca.crt", "0644", discovered(host, join));
         }
         node.kubeconfig(Kubelet.BOOTSTRAP, "tls-bootstrap-token-user");
         var stored = api.etcd().objects.get("configmaps", "kube-system", "kubelet-config");

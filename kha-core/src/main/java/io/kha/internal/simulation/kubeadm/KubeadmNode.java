@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.simulation.base.ClientCertificates;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.Accounts;
@@ -51,6 +52,9 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
 
     void kubeconfig(String path, String user) {
         var client = new KubeadmCertificates(host).client(user);
+        var trusted = client.equals(ClientCertificates.NONE) // a kubelet has the CAs of the discovery file
+                ? host.text(Trust.PKI + "ca.crt")
+                : Trust.first(host, "ca.crt");
         write(
                 path,
                 "0600",
@@ -64,7 +68,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
                                 "server",
                                 "https://" + endpoint(),
                                 "ca",
-                                Json.base64(host.text(Trust.PKI + "ca.crt")),
+                                Json.base64(trusted),
                                 "certificate",
                                 Json.base64(client.certificate()),
                                 "key",

@@ -173,6 +173,15 @@ record ChangeScripts(SimulatedHost host) {
         manifest(script, "kube-controller-manager");
     }
 
+    void rotateJoined(String signer) {
+        KUBECONFIGS.subList(0, 3).forEach(this::trust);
+        var path = StaticPods.FOLDER + "/kube-controller-manager.yaml";
+        var flag = "--cluster-signing-cert-file=" + signer;
+        if (!host.text(path).contains(flag)) {
+            write(path, host.text(path).replaceFirst("(?m)^( *- )kube-controller-manager$", "$0\n$1" + flag));
+        }
+    }
+
     void rotateEtcd(String stage) {
         if (stage.equals("issue-new")) {
             new KubeadmCertificates(host).etcd();

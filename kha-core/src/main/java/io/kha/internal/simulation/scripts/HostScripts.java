@@ -112,6 +112,7 @@ final class HostScripts implements Program {
                 new KubeadmFiles(host).guarded(() -> new ChangeScripts(host)
                         .rotateControlPlane(!arguments.get(0).isEmpty(), input));
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
+            case "rotate-joined" -> new ChangeScripts(host).rotateJoined(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
             case "pull-images",
                     "rotate-tokens",

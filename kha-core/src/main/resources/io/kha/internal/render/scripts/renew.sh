@@ -2,7 +2,13 @@
 # effect: restart kube-apiserver kube-controller-manager kube-scheduler
 how=$1 names=$2
 shift 2
-guarded renew_each "$names" "$@"
+change() {
+  renew_each "$names" "$@"
+  [ -e /var/lib/kha/rotation ] || return 0
+  # kubeadm writes one CA only, and the next stage needs both.
+  for name in $names; do [[ $name != *.conf ]] || edit "/etc/kubernetes/$name" "$(trusting)"; done
+}
+guarded change "$@"
 
 # A stacked etcd reads its certificates for each connection, and needs no restart.
 programs=(kube-apiserver kube-controller-manager kube-scheduler)

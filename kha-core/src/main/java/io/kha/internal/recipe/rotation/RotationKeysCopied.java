@@ -1,0 +1,78 @@
+package io.kha.internal.recipe.rotation;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.StepId;
+import io.kha.step.Cells;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Gives a master that joins during a rotation the keys and CA bundles of a running one. kubeadm signs with the first certificate of a
+ * bundle, which is the signer's in every stage.
+ */
+public final class RotationKeysCopied extends NamedStep implements MaintenanceStep {
+    public RotationKeysCopied() {
+        super(StepId.ROTATION_KEYS, "a joining master has the keys of the rotation");
+    }
+
+    private static Stream<String> paths(Cluster cluster) {
+        return RotationRecipe.ALL.stream()
+                .flatMap(key -> key.files(cluster).stream())
+                .distinct();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<>(Roles.reads());
+        reads.add(RotationNote.READ);
+        paths(scope.cluster()).map(Read::file).forEach(reads::add);
+        return reads;
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        if (RotationNote.underWay(fleet).isEmpty() || Roles.isNode(seen)) {
+            return Decision.satisfied();
+        }
+        return Decision.of(
+                "the host joins during a rotation",
+                Apiservers.existing(fleet).stream()
+                        .findFirst()
+                        .map(master -> copies(fleet.seen(master), seen, fleet))
+                        .orElse(List.of()));
+    }
+
+    private static List<Op> copies(Seen from, Seen to, Fleet fleet) {
+        return paths(fleet.cluster())
+                .filter(path -> from.file(path).isFile()
+                        && !from.file(path).sha256().equals(to.file(path).sha256()))
+                .<Op>map(path -> NeededOps.written(path, from.file(path).mode(), content(from, path, fleet)))
+                .toList();
+    }
+
+    private static Content content(Seen from, String path, Fleet fleet) {
+        var cell = new Cells.Cell<Content>(
+                "copy/" + path,
+                "a copy from a running master",
+                making -> path.endsWith(".key")
+                        ? Content.of(Objects.requireNonNull(
+                                from.get(Read.secret(path)).secret(), from.host() + " has lost " + path))
+                        : Content.of(from.text(path)));
+        return fleet.cells().content(cell, content -> content);
+    }
+}
