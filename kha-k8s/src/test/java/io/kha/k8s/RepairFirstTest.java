@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.Gate;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
@@ -15,6 +16,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Pool;
 import io.kha.testing.Fault;
+import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -114,7 +116,8 @@ class RepairFirstTest {
     void beforeTheFirstMasterIsUpgradedItsSuccessorJoinsWithTheOldVersion() {
         failsAt(NEW, "m1", "kubeadm upgrade");
         dies("m1");
-        postpones(kha.plan(replaced(NEW, "m1", "m2 m3 m4")), "upgrade/control-plane", ".kubernetes(\"1.36.4\")");
+        var wanted = replaced(NEW, "m1", "m2 m3 m4").with(c -> c.kubeadm(k -> k.kubectlUsers("root")).etcd(OLD.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
+        postpones(kha.plan(wanted), "upgrade/control-plane", ".kubernetes(\"1.36.4\")");
         joinsFirst(replaced(OLD, "m1", "m2 m3 m4"));
     }
 
@@ -171,6 +174,14 @@ class RepairFirstTest {
         says(kha.apply(kha.plan(grown(NEW)), event -> {}, Cancellation.outside(later)), "is not open");
         says(node("w3"), "v1.37.2");
         assertEquals(List.of(), ran("script drain|kubeadm upgrade"));
+    }
+
+    @Test
+    void noNodeIsDrainedPastTheOpenGateOfAPostponedStep() {
+        fleet.program("synced", (host, argv, input) -> Program.failed(1, "degraded"));
+        var gated = OLD.with(c -> c.maintenance(m -> m.hostUpdate("next").afterReturn(Gate.command("synced").timeout(Duration.ofSeconds(10)))));
+        says(kha.apply(kha.plan(gated)), "degraded");
+        says(kha.plan(gated.with(c -> c.outForRepair("m3"))).errors(), "m1: the gates have not passed");
     }
 
     @Test

@@ -46,7 +46,7 @@ final class ClosingTime {
         return holds()
                 && (joining.isEmpty()
                         || ahead.size() == plan.changes()
-                        || !ahead.stream().allMatch(step -> joining.contains(step.host()) || Trait.REPAIRS.isOf(step.id())));
+                        || !ahead.stream().allMatch(step -> joining.contains(step.host()) || (Trait.REPAIRS.isOf(step.id()) && !Trait.RENEWS.isOf(step.id()))));
     }
 
     private static List<String> heldSteps(Recipe recipe) {

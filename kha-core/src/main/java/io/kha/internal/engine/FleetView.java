@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -72,8 +71,8 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
-    public boolean postpones(StepId step) {
-        return facts.postponed.contains(step.id());
+    public boolean postpones(String step) {
+        return facts.postponed.contains(step);
     }
 
     /** Records in these digests what the next decisions are based on. */

@@ -278,7 +278,7 @@ final class Planner {
 
     private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay) {
         var gated = graph.rollingStepsOf(node.step().id());
-        if (postponements.holds(node.step().id(), decision, () -> steps.stream().anyMatch(it -> gated.contains(it.id())))) {
+        if (postponements.holds(node.step().id(), decision, () -> !gated.isEmpty() && steps.stream().anyMatch(it -> gated.contains(it.id())))) {
             facts.postponed.add(node.step().id());
             return;
         }

@@ -47,11 +47,11 @@ final class Postponements {
             cause = Problem.warning(it.where(), it.what(), it.remedy());
             decided.putIfAbsent(step, cause);
         } else if (decision instanceof Decision.Change) {
-            cause = waiting.entrySet().stream()
+            cause = granted.containsKey(step) ? granted.get(step) : waiting.entrySet().stream()
                     .filter(earlier -> Agenda.follows(step, earlier.getKey()) && !needed.getAsBoolean())
                     .map(Map.Entry::getValue)
                     .findFirst()
-                    .orElse(granted.get(step));
+                    .orElse(null);
         }
         if (cause != null) {
             waiting.putIfAbsent(step, cause);

@@ -6,6 +6,7 @@ import io.kha.Problem;
 import io.kha.Version;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.node.VersionSkew;
@@ -13,6 +14,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Agenda;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -37,7 +39,20 @@ record RepairFirst(Draft plan, Fleet fleet) {
         Availability.of(plan).stream()
                 .filter(disruption -> disruption.outage() == Outage.ETCD_RESTART)
                 .forEach(it::spareQuorum);
-        return it.olderThanStored().stream().toList();
+        return Stream.concat(it.olderThanStored().stream(), it.openGate().stream()).toList();
+    }
+
+    /** A postponed step does not run its gates, and no other node may be drained before they have passed. */
+    private Optional<Problem> openGate() {
+        return Drains.ALL.stream()
+                .filter(drain -> PlannedFleet.postpones(fleet, drain.id()))
+                .flatMap(drain -> fleet.answering(fleet.cluster().hosts()).stream().filter(host -> !drain.openGates(fleet.seen(host), fleet).isEmpty()))
+                .findFirst()
+                .filter(any -> plan.steps().stream().anyMatch(step -> !HostScript.subjects("drain", plan.ops().apply(step)).isEmpty()))
+                .map(host -> Problem.error(
+                        host.name(),
+                        "the gates have not passed since this node's return, and the plan would drain another node without them",
+                        "finish the postponed work first, with all hosts in service"));
     }
 
     private void joinBeforeDrains() {
@@ -59,7 +74,9 @@ record RepairFirst(Draft plan, Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
         var away = members.stream().filter(member -> !fleet.answers(member)).toList();
         boolean betterLater = restart.alive() < restart.voters() || (restart.voters() == 2 && members.size() > 2);
-        if (!away.isEmpty()) {
+        // The other steps wait for every member, also if the quorum could do without.
+        boolean needsAll = restart.stopsApi() || Stream.of(Drains.KUBELET, Drains.CONTAINERD, Drains.RUNTIME, Drains.KUBELET_STATE).noneMatch(drain -> drain.id().equals(restart.step()));
+        if (!away.isEmpty() && needsAll) {
             plan.postpone(restart.step(), "a restart of an etcd member needs all other members, but " + Repairs.absence(away, fleet.cluster()), Repairs.wayBack(away, fleet.cluster()));
         } else if (restart.stopsApi() && betterLater) {
             if (restart.step().equals(StepId.UPGRADE_CONTROL_PLANE.id()) && StepId.KUBEADM_JOIN_STACKED.isAmong(plan.steps())) {

@@ -64,10 +64,13 @@ public record Agenda(List<String> postponed, List<Move> moved) {
 
     /** Whether a step has to wait because an earlier one is postponed. */
     public static boolean follows(String step, String postponed) {
-        if (Trait.JOINS.isOf(step)) { // a host joins with the definition's version and endpoint
+        if (StepId.behind(postponed).isEmpty()) { // kha does not know what needs a user's step
+            return true;
+        }
+        if (Trait.JOINS.isOf(step)) { // a host gets the definition's version and endpoint, and a master the files of its settings
             return Trait.SETS_VERSION.isOf(postponed)
                     || postponed.equals(StepId.SETTINGS_ENDPOINT.id())
-                    || (Trait.JOINS.isOf(postponed) && !step.equals(StepId.KUBEADM_JOIN.id()));
+                    || (!step.equals(StepId.KUBEADM_JOIN.id()) && (Trait.JOINS.isOf(postponed) || Trait.SETS_CONTROL_PLANE.isOf(postponed)));
         }
         if (step.equals(StepId.LEAVING_NODES.id())) { // a dead host needs no successor for its pods
             return postponed.equals(StepId.LEAVING_DRAINED.id());

@@ -14,7 +14,11 @@ public interface PlannedFleet extends Fleet {
     Fleet advisory();
 
     /** Whether the plan leaves an earlier step to a later plan. */
-    boolean postpones(StepId step);
+    boolean postpones(String step);
+
+    static boolean postpones(Fleet fleet, String step) {
+        return fleet instanceof PlannedFleet planned && planned.postpones(step);
+    }
 
     static Fleet beforePlan(Fleet fleet) {
         return fleet instanceof PlannedFleet planned ? planned.beforePlan() : fleet;

@@ -45,6 +45,8 @@ public enum Trait {
     REPLACES_DATA,
     /** Repairs the cluster or makes way for a new host, so it does not wait for postponed steps. */
     REPAIRS,
+    /** Restarts a program for its new certificate. */
+    RENEWS,
     /** Waits for a postponed join, but not for postponed maintenance. */
     NEEDS_NEW_NODES,
     /** Waits for every postponed step. If it is postponed itself and sets no version, only its like wait for it. */

@@ -42,7 +42,7 @@ final class KhaActivities implements ClusterActivities {
 
     private Proposal propose(Kha kha, ClusterSpec spec, Heartbeat heartbeat) {
         var plan = kha.plan(cluster(spec), heartbeat::progress);
-        if (!plan.errors().isEmpty()) {
+        if (!plan.errors().isEmpty() || (plan.isEmpty() && !plan.isUpToDate())) { // no approval would help
             throw new KhaException(plan.summary());
         }
         return Proposal.of(spec.definition(), plan);

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
@@ -98,7 +99,8 @@ public final class KubectlUsers extends NamedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (fleet.cluster().kubeadm().kubectlUsers().isEmpty() || (renewing && !Roles.isMaster(seen))) {
+        boolean staysBare = renewing || PlannedFleet.postpones(fleet, StepId.KUBEADM_JOIN_CONTROL_PLANE.id());
+        if (fleet.cluster().kubeadm().kubectlUsers().isEmpty() || (staysBare && !Roles.isMaster(seen))) {
             return Decision.satisfied();
         }
         var admin = seen.get(Roles.ADMIN).secret();

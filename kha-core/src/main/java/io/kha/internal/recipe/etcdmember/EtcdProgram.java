@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
@@ -132,6 +133,10 @@ public final class EtcdProgram extends NamedStep {
         var next = Machine.files(seen, fleet.inventory()).programs().get("etcd");
         if (next == null || !(decision instanceof Decision.Change) || !replacesEtcd(seen, fleet)) {
             return decision;
+        }
+        var away = fleet.cluster().etcdMembers().stream().filter(member -> !fleet.answers(member)).toList();
+        if (!away.isEmpty()) { // the restart would be postponed, and any reboot would upgrade one member
+            return Repairs.refusal("another etcd needs all members", away, fleet.cluster());
         }
         var now = PlannedFleet.advisory(fleet).seen(seen.host());
         boolean placed = NeededOps.file(now, NextEtcdSent.PATH, "0755", next).isEmpty();

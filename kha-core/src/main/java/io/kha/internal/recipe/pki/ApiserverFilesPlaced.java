@@ -2,6 +2,8 @@ package io.kha.internal.recipe.pki;
 
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.NamedStep;
@@ -43,6 +45,9 @@ public final class ApiserverFilesPlaced extends NamedStep {
             var foreign = EncryptionFile.inUse(seen, cluster).filter(path -> !path.equals(EncryptionConfig.PATH));
             if (foreign.isPresent()) {
                 return EncryptionFile.foreign(seen, foreign.get());
+            }
+            if (!ControlPlane.allAnswer(fleet) && Roles.isMaster(seen)) { // once the file is there, the edit cannot be taken back
+                return Repairs.refusal("turning encryption on needs all masters", ControlPlane.away(fleet), cluster);
             }
             if (EncryptionFile.isRewriteNoted(fleet)) { // a new master may outlive those that know
                 ops.add(EncryptionFile.REWRITE.begin());

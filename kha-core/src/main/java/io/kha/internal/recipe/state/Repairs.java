@@ -27,7 +27,7 @@ public final class Repairs {
     /** The refusal of work that cannot do without these hosts. */
     public static Decision.Refused refusal(String need, List<Host> out, Cluster cluster) {
         return new Decision.Refused(
-                "outForRepair",
+                among(out, cluster).isEmpty() ? out.get(0).name() : "outForRepair",
                 need + ", but " + absence(out, cluster), wayBack(out, cluster));
     }
 

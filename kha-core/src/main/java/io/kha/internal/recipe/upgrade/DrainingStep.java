@@ -66,6 +66,11 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
         return Stream.of(unfinished, gates.marker());
     }
 
+    /** Without a reason the work is called off, or has got past the drain. Then the node only has to come back. */
+    boolean needsDrain(Seen seen, Fleet fleet) {
+        return reason(seen, fleet).isPresent();
+    }
+
     /** All hosts in the order of their turns. */
     public static List<Host> hosts(Cluster cluster) {
         return Release.of(cluster).isMaintained() ? cluster.hosts() : List.of();
@@ -108,8 +113,9 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
         var cluster = fleet.cluster();
         var ops = new ArrayList<>(work(seen, fleet));
         if (Roles.isNode(seen)) {
-            // Without a reason the work is called off, or has got past the drain. Then the node only has to come back.
-            reason(seen, fleet).ifPresent(any -> ops.add(0, drain(host, cluster)));
+            if (needsDrain(seen, fleet)) {
+ ops.add(0, drain(host, cluster));
+}
             if (cluster.binaries().isEmpty()) {
                 ops.add(KubeletRuns.STAYS_UP);
             }
@@ -165,7 +171,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
 
     @Override
     public final List<Loss> losses(Seen seen, Fleet fleet) {
-        var back = (hasBegun(seen) || !openGates(seen, fleet).isEmpty()) && reason(seen, fleet).isEmpty();
+        var back = (hasBegun(seen) || !openGates(seen, fleet).isEmpty()) && !needsDrain(seen, fleet);
         return Roles.isNode(seen) && !back ? new Workloads(fleet).evicted(id(), seen.host()) : List.of();
     }
 

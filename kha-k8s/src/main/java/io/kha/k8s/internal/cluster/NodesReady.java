@@ -64,7 +64,7 @@ public final class NodesReady extends AwaitReady {
                 .collect(Collectors.toMap(Doc::name, Function.identity(), (a, b) -> a));
         var byAddress = new HashMap<String, Doc>();
         ready.values().forEach(node -> NodesAsDefined.addresses(node).forEach(at -> byAddress.putIfAbsent(at, node)));
-        boolean upgradeWaits = fleet instanceof PlannedFleet planned && planned.postpones(StepId.UPGRADE_KUBELET);
+        boolean upgradeWaits = PlannedFleet.postpones(fleet, StepId.UPGRADE_KUBELET.id());
         for (var host : fleet.answering(nodes(fleet.cluster()))) {
             var own = ready.get(host.name());
             var refusal = own == null ? otherName(host, byAddress, fleet) : otherVersion(host, own, fleet.cluster()).filter(any -> !upgradeWaits);
