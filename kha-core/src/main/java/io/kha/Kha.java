@@ -593,7 +593,8 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
-     * Checks a backup, and returns a plan that <b>takes the cluster back</b> to it, on the same hosts or on bare ones. Changes nothing until
+     * Checks a backup, and returns a plan that <b>takes the cluster back</b> to it, on the same hosts or on bare ones. The definition needs the
+     * backup's minor version of Kubernetes. Hosts that do not fit the backup are wiped and join again, as {@link Plan#destroys()} says. Changes nothing until
      * this {@code Kha} applies the plan. After an interruption, call this again: the new plan goes on from there.
      */
     public synchronized Plan restore(Cluster cluster, Backup backup) {

@@ -240,6 +240,10 @@ final class SampleOperations {
         add(kha.undoRestore(cluster));
         apply(kha, kha.restore(cluster, backup));
         add(kha.undoRestore(cluster));
+        var master = fleet.host(MASTER.name());
+        master.write("/var/lib/kha/unfinished-control-plane", "");
+        add(kha.restore(cluster, backup));
+        master.delete("/var/lib/kha/unfinished-control-plane");
     }
 
     private void rotate(Kha kha, Cluster cluster) {

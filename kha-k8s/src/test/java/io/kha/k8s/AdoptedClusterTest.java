@@ -238,7 +238,9 @@ class AdoptedClusterTest {
         var manifest = "/etc/kubernetes/manifests/etcd.yaml";
         host(1).write(manifest, host(1).text(manifest).replace(" path: /var/lib/etcd", " path: /var/lib/restored"));
         host(2).delete(manifest);
-        says(kha.restore(cluster, backup).errors(), "data is in /var/lib/restored", "lacks " + manifest);
+        var inPlace = kha.restore(cluster, backup);
+        says(inPlace.errors(), "data is in /var/lib/restored");
+        says(inPlace.destroys(), "lacks etcd's static pod");
         kha.apply(kha.resetCluster(cluster)).orThrow();
         var encrypted = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
         var plan = kha.restore(encrypted, backup);

@@ -216,6 +216,7 @@ class AnyBackupTest {
 
     @Test
     void aBackupOfAnotherPatchReleaseNeedsNoRebuild() {
+        define(c -> c.masters(hosts("m1")));
         build();
         var backup = backUp();
         apply(c -> c.kubernetes("1.33.5"));
@@ -274,6 +275,7 @@ class AnyBackupTest {
 
     @Test
     void aRestoreLiftsKhasCordonAndUpdatesNothing_andNoUpdateIsRepeated() {
+        define(c -> c.masters(hosts("m1")));
         build();
         stopAt("w1", "script update", kha.plan(define(c -> c.maintenance(m -> m.hostUpdate("january")))));
         var backup = backUp();
@@ -287,12 +289,17 @@ class AnyBackupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rebuilt", "reset without masters", "reset without a quorum", "reset later"})
+    @ValueSource(strings = {"rebuilt", "reset without masters", "reset without an apiserver", "reset later"})
     void aWorkerThatJoinedAfterTheBackupNeedsNoApi(String way) {
+        define(c -> c.masters(hosts("m1")));
         build();
         var backup = backUp();
         apply(c -> c.workers(hosts("w1 w2")));
-        off(way.endsWith("quorum") ? "m1 m2" : "m1 m2 m3");
+        if (way.endsWith("apiserver")) {
+            fleet.host("m1").stop("kubelet.service");
+        } else {
+            off("m1");
+        }
         if (way.startsWith("reset without")) {
             var reset = kha.resetHosts(cluster, "w2");
             says(reset.problems(), "not drained");

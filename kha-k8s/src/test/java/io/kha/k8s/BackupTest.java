@@ -239,7 +239,7 @@ class BackupTest {
         fails("is encrypted", () -> kha.restore(cluster, Backup.at(secret.file())));
         fails("check the passphrase", () -> kha.restore(cluster, secret.encrypted(Secret.of("wrong"))));
         fleet.hosts().get(0).write("/etc/kubernetes/pki/sa.pub", "another");
-        assertTrue(kha.restore(cluster, secret).errors().toString().contains("of another cluster"));
+        assertTrue(kha.restore(cluster, secret).destroys().toString().contains("other CAs or keys"));
     }
 
     @Test

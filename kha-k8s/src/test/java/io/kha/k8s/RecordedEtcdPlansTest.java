@@ -114,6 +114,14 @@ class RecordedEtcdPlansTest extends WithRecordedPlans {
     }
 
     @Test
+    void restoreThatRebuildsHosts() {
+        running(c -> {});
+        var backup = backup();
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)).orThrow();
+        record("in a rotation", kha.restore(cluster, backup));
+    }
+
+    @Test
     void restoreThatLosesAMember() {
         running(c -> c.masters(m1, m2, m3));
         interrupt(restore(), "restart-no-wait " + UNIT);

@@ -158,7 +158,7 @@ class SnapshotTimerTest extends WithSnapshots {
     }
 
     @Test
-    void oneFromBeforeAnUpgrade_needsBareHosts() {
+    void oneFromBeforeAnUpgrade_fitsTheSameHostsAndBareOnes() {
         build("units");
         create("before");
         apply(planWith(TIMER));
@@ -167,7 +167,7 @@ class SnapshotTimerTest extends WithSnapshots {
         fleet.advance(Duration.ofSeconds(1));
         cluster = cluster.with(c -> c.kubernetes("1.35.7"));
         become(kha.plan(cluster));
-        says("kubernetes (1.35.6 -> 1.35.7)", kha.restore(cluster, before).errors());
+        assertEquals(List.of(), kha.restore(cluster, before).errors());
         assertEquals(List.of(), kha.restore(cluster, taken().get(0)).errors());
 
         var backup = newFile();
@@ -180,7 +180,7 @@ class SnapshotTimerTest extends WithSnapshots {
     }
 
     @Test
-    void oneFromBeforeARotation_orOfAnotherCluster_isRefused() {
+    void oneWhoseKeysAreGone_orOfAnotherCluster_isRefused() {
         build("apart");
         apply(planWith(TIMER));
         var before = taken().get(0);
@@ -188,6 +188,10 @@ class SnapshotTimerTest extends WithSnapshots {
             apply(kha.rotate(cluster, stage, Rotation.Key.SERVICE_ACCOUNTS));
         }
         assertTrue(kha.plan(cluster).isEmpty());
+        assertEquals(List.of(), kha.restore(cluster, before).errors());
+        kha.snapshots(cluster).stream()
+                .filter(kept -> !kept.byTimer())
+                .forEach(kept -> fleet.host(kept.master().name()).delete("/var/lib/kha/backups/" + kept.name()));
         says("a rotation has replaced", refusal(() -> kha.restore(cluster, before)));
         var after = taken().get(0);
         assertEquals(List.of(), kha.restore(cluster, after).errors());

@@ -302,7 +302,7 @@ class UndoRestoreTest {
         says(
                 kha.undoRestore(cluster).errors(),
                 "without the former data: [" + hosts.get(1) + "]",
-                "installing it anew");
+                "the snapshot that a master kept");
         reinstall(1);
         cluster.masters().forEach(master -> fleet.host(master.name()).stop("kubelet.service"));
         applied(kha.undoRestore(cluster));
@@ -418,7 +418,7 @@ class UndoRestoreTest {
         says(kha.undoRestore(cluster).errors(), "members that the definition lacks", ".leaving(..)");
         var leaving = cluster.with(c -> c.leaving(hosts.subList(0, 1)));
         if (swapped) {
-            says(kha.undoRestore(leaving).errors(), "make these hosts bare");
+            says(kha.undoRestore(leaving).errors(), "the snapshot that a master kept");
             reinstall(4);
         }
         applied(kha.undoRestore(leaving));
@@ -461,7 +461,7 @@ class UndoRestoreTest {
     }
 
     @Test
-    void aResetIsAdvisedOnlyWhenTheRestoreWouldThenWork() {
+    void noResetIsAdvisedAfterAnUpgrade() {
         var first = cluster.with(c -> c.masters(hosts.get(0)).kubeadm(k -> k.encryptionKeys(key('A'))));
         cluster = first;
         var backup = backedUp();
@@ -481,19 +481,16 @@ class UndoRestoreTest {
         host(3).fillDisk();
         lacks(kha.restore(first, backup).errors(), "resetCluster");
         host(3).freeDisk();
-        says(kha.restore(first, backup).errors(), "make a backup, then resetCluster");
-        applied(kha.resetCluster(upgraded));
         applied(kha.restore(first, backup));
         has();
     }
 
     @Test
-    void aResetIsAdvisedInARotationOnlyForABackupThatFits() {
+    void aRestoreEndsARotation() {
         var backup = backedUp();
         applied(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.SERVICE_ACCOUNTS));
-        says(
-                kha.restore(cluster, backup).errors(),
-                "so that the rotation cannot end, make a backup, then resetCluster");
         lacks(kha.restore(cluster.with(c -> c.kubernetes("1.36.3")), backup).errors(), "resetCluster");
+        applied(kha.restore(cluster, backup));
+        has();
     }
 }

@@ -190,11 +190,11 @@ final class Effects {
         outages.forEach(outage -> all.add(effect(
                 "outage", List.of(), outage.warning(plan.fleet().cluster()).what())));
         // Who loses the whole API need not hear of each program.
-        var total = Stream.of(Outage.RESET, Outage.RESTORE, Outage.RESTORE_WITHOUT_API)
+        var total = Stream.of(Outage.RESET, Outage.RESTORE, Outage.RESTORE_WITHOUT_API, Outage.UNDO)
                 .anyMatch(outages::contains);
         var alike = new LinkedHashMap<List<Object>, List<Act>>();
         places.keySet().stream()
-                .filter(act -> !where(act).isEmpty() && (!total || act.verb().equals("wipe")))
+                .filter(act -> !where(act).isEmpty() && (!total || List.of("wipe", "drain").contains(act.verb())))
                 .sorted(Comparator.comparing(
                         act -> ORDER.contains(act.verb()) ? ORDER.indexOf(act.verb()) : ORDER.size()))
                 .forEach(act -> alike.computeIfAbsent(

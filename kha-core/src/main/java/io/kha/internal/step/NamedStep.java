@@ -18,6 +18,11 @@ public abstract class NamedStep implements Step {
         this.title = title;
     }
 
+    /** A step of another module that has another form in a restore. */
+    public interface Restoring {
+        Step inRestore();
+    }
+
     @Override
     public final String id() {
         return id;

@@ -231,7 +231,7 @@
   ops: [script reset, script sysctl-back, script docker-bridge, run rm -rf /etc/kubernetes/files/*, write *, remove *] # system.files
 - why: named
   steps: [restore/rebuilt]
-  ops: [script rebuild, write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*, remove /var/lib/kha/r*] # its marker, and those of a rotation
+  ops: [script rebuild, write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*, remove /var/lib/kha/restore-wiping, remove /var/lib/kha/rotation-*]
 - why: named
   steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
   ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,

@@ -11,6 +11,7 @@ public enum Outage {
             "switch off all former hosts of the cluster that the definition does not name"),
     /** In place of that where no master has an apiserver. */
     RESTORE_WITHOUT_API("this plan takes back every change since the backup", RESTORE.remedy),
+    UNDO("this plan stops the API while etcd gets its former data back", "choose the time of the apply"),
     RESET(
             "this plan destroys the cluster and all its data",
             "check that the definition names all hosts; others are not reset"),

@@ -7,7 +7,6 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdVersions;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
-import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.state.Pending;
@@ -66,7 +65,7 @@ record Misfits(Restore restore, Fleet fleet) {
         return fleet.cluster().masters().contains(seen.host())
                 ? RestoredKeys.differing(restore, seen, fleet.cluster()).stream()
                         .anyMatch(BackupContents.PATHS::contains)
-                : !restore.contents().identity().authorities().containsAll(ClusterIdentity.of(seen).authorities());
+                : !restore.contents().identity().authorities().containsAll(new Ownership(fleet).of(seen.host()).authorities());
     }
 
     private Optional<String> ofMaster(Seen seen) {

@@ -20,6 +20,7 @@ import io.kha.internal.recipe.identity.HostIdentity;
 import io.kha.internal.recipe.node.NodesMarked;
 import io.kha.internal.recipe.restore.Restore.Stage;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
@@ -111,6 +112,7 @@ public final class RestoreRecipe {
             case ADDONS_BEFORE_NODES, ADDONS_INSTALLED ->
                 List.of(with(placement, AddonRecipe.inRestore(placement.step())));
             case CHARTS_RENDERED, CHARTS_OBJECTS_MOVED -> List.of(AddonRecipe.movingInRestore(placement));
+            case NODES_READY -> List.of(placement.step() instanceof NamedStep.Restoring own ? with(placement, own.inRestore()) : placement);
             case HOST_FILES -> List.of(with(placement, new HostFilesPlaced(false)));
             case TIMER_SET -> List.of(with(placement, new TimerSet(false)));
             case TIMER_TRIED -> List.of(with(placement, new TimerTried(false)));

@@ -245,6 +245,6 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         return stage == Restore.Stage.SWAPPED && restore.kind() == Restore.Kind.RESTORE
                 ? Set.of(Outage.RESTORE)
-                : Set.of();
+                : stage == Restore.Stage.SWAPPED && restore.kind() == Restore.Kind.UNDO ? Set.of(Outage.UNDO) : Set.of();
     }
 }

@@ -60,7 +60,7 @@ public final class RestoreWarnings {
         }
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
-                    "this plan stops the API, and takes back every change since the restore"
+                    "this plan takes back every change since the restore"
                             + FormerCluster.of(fleet)
                                     .map(former -> " of " + Instant.ofEpochSecond(Restore.second(former.id())))
                                     .orElse(""),

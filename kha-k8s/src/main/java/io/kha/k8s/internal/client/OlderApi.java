@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Reviewer;
 import io.kha.step.Cells;
@@ -139,11 +140,16 @@ public final class OlderApi {
         }
     }
 
-    private static class OfRelease implements Step {
+    private static class OfRelease implements Step, NamedStep.Restoring {
         private final Step step;
 
         OfRelease(Step step) {
             this.step = step;
+        }
+
+        @Override
+        public Step inRestore() {
+            return step instanceof NamedStep.Restoring own ? new OfRelease(own.inRestore()) : this;
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
@@ -11,6 +12,7 @@ import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  * {@code nodes/ready}: waits until the nodes of all hosts that answer are Ready. Refuses what waiting does not mend: a host that is a node
  * of another name, and a kubelet of another version.
  */
-public final class NodesReady extends AwaitReady {
+public final class NodesReady extends AwaitReady implements NamedStep.Restoring {
     public static final String NODES = "/api/v1/nodes";
 
     /** The remedy. */
@@ -46,8 +48,21 @@ public final class NodesReady extends AwaitReady {
                 : JOIN.replaceFirst(" -f --skip[^`]*", "").replaceFirst("; a reset.*", "");
     }
 
+    private final boolean anyVersion;
+
     NodesReady() {
+        this(false);
+    }
+
+    private NodesReady(boolean anyVersion) {
         super(StepId.NODES_READY, "nodes Ready", NODES);
+        this.anyVersion = anyVersion;
+    }
+
+    /** A restore upgrades no kubelet, and its Nodes name the versions of the backup's time at first. */
+    @Override
+    public Step inRestore() {
+        return new NodesReady(true);
     }
 
     /** The hosts that are nodes. */
@@ -67,7 +82,7 @@ public final class NodesReady extends AwaitReady {
         boolean upgradeWaits = PlannedFleet.postpones(fleet, StepId.UPGRADE_KUBELET.id());
         for (var host : fleet.answering(nodes(fleet.cluster()))) {
             var own = ready.get(host.name());
-            var refusal = own == null ? otherName(host, byAddress, fleet) : otherVersion(host, own, fleet.cluster()).filter(any -> !upgradeWaits);
+            var refusal = own == null ? otherName(host, byAddress, fleet) : otherVersion(host, own, fleet.cluster()).filter(any -> !upgradeWaits && !anyVersion);
             if (refusal.isPresent()) {
                 return refusal.get();
             }
