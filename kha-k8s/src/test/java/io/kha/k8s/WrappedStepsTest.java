@@ -25,15 +25,14 @@ import org.junit.jupiter.api.Test;
 /** A user's step may wrap one of kha's, and then has nothing of it but the methods of {@link Step}. */
 class WrappedStepsTest {
     @Test
-    void aJoinStillWaitsForTheEndOfARotation() {
+    void anUpgradeStillWaitsForTheEndOfARotation() {
         var cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
                 .masters("10.0.0.1")
                 .workers("10.0.0.11")
                 .endpoint(Endpoint.vip("10.0.0.80"))
                 .network(Cni.bridge("10.244.0.0/16"))
                 .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-        var grown = cluster.with(c -> c.workers("10.0.0.11", "10.0.0.12"));
-        var fleet = SimulatedFleet.of(grown);
+        var fleet = SimulatedFleet.of(cluster);
         try (var kha = Kha.over(fleet)) {
             kha.apply(kha.plan(cluster)).orThrow();
             kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
@@ -46,8 +45,10 @@ class WrappedStepsTest {
                 .toList());
         try (var kha = Kha.over(fleet, o -> o.recipe(wrapped))) {
             assertEquals(
-                    List.of("rotation"),
-                    kha.plan(grown).errors().stream().map(Problem::where).toList());
+                    List.of("apply the plan of kha.rotate(cluster, Rotation.ISSUE_NEW)"),
+                    kha.plan(cluster.with(c -> c.kubernetes("1.35.7"))).postponed().stream()
+                            .map(Problem::remedy)
+                            .toList());
         }
     }
 
