@@ -46,7 +46,6 @@ class JavaCallsTest {
             "MissingApi Kha.Builder",
             "MissingSteps Kha.Builder",
             "OutsideAuthority kha.requests",
-            "RestoreObstacles kha.copy",
             "Rollout Kha.verify",
             "Serving Ssh.withoutHandover(", // names the option too
             "SimulatedConnection Transport.cluster(",

@@ -263,6 +263,18 @@ class AnyBackupTest {
     }
 
     @Test
+    void anExternalEtcdGoesBackByAMinorVersion() {
+        define(c -> c.masters(hosts("m1")).etcd(Etcd.external(e -> e.members(hosts("m5")))).downloads(d -> d.version("etcd", "3.5.36")));
+        var then = cluster;
+        build();
+        var backup = backUp();
+        apply(c -> c.downloads(d -> d.version("etcd", "3.6.5")));
+        cluster = then;
+        restores(kha.restore(cluster, backup), "m5");
+        isAsDefined(false);
+    }
+
+    @Test
     void aLeavingMasterThatRunsIsWiped_andTheNextPlanResetsIt() {
         build();
         var backup = backUp();

@@ -9,6 +9,7 @@ import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Programs;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.state.RebuildFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.transport.Op;
 import java.io.IOException;
@@ -183,7 +184,11 @@ record ScriptCase(String script, String name, JsonNode data) {
     private HostScript call() {
         var call = HostScript.of(script).with(texts(data.path("arguments")));
         for (var library : texts(data.path("using"))) {
-            call = call.using(library.equals("reset-scope") ? ResetScope.FUNCTIONS : ScriptText.of(library));
+            call = call.using(switch (library) {
+                case "reset-scope" -> ResetScope.FUNCTIONS;
+                case "reset" -> RebuildFiles.of(CLUSTER, false).wipe();
+                default -> ScriptText.of(library);
+            });
         }
         call = call.using(text("functions"));
         if (data.has("restarting")) {

@@ -16,7 +16,6 @@ import io.kha.internal.recipe.state.RebuildFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PodRoutes;
-import io.kha.internal.render.ScriptText;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -115,7 +114,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                         Notes.REBUILT + "/" + id,
                         String.valueOf(PodRoutes.PROTOCOL),
                         IpFamily.podSubnets(cluster))
-                .using(files.functions() + "wipe() {\n" + ScriptText.of("reset") + "}\n")
+                .using(files.wipe())
                 .attached(Duration.ofHours(1), makes));
     }
 

@@ -72,6 +72,11 @@ public record RebuildFiles(List<String> files, List<String> marked, String membe
                 + ScriptText.of("reset-scope");
     }
 
+    /** The same, and the whole reset as the function {@code wipe}. */
+    public String wipe() {
+        return functions() + "wipe() {\n" + ScriptText.of("reset") + "}\n";
+    }
+
     @Override
     public Map<Read<?>, Object> answers(Collection<Read<?>> reads) {
         var gone = Pattern.compile(Lists.concat(
