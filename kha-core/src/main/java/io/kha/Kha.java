@@ -587,9 +587,7 @@ public final class Kha implements AutoCloseable {
 
     /** Checks a kept snapshot, and returns a plan that <b>takes the cluster back</b> to it, as {@link #restore(Cluster, Backup, String...)} does. */
     public synchronized Plan restore(Cluster cluster, KeptSnapshot snapshot, String... absent) {
-        var resolved = resources.resolved(cluster);
-        var names = HostNames.of(resolved, absent);
-        return planned(() -> resources.restore(resolved, snapshot, resources.job(resolved, recipe, names)));
+        return planned(() -> resources.restore(cluster, recipe, snapshot, absent));
     }
 
     /**
@@ -609,9 +607,7 @@ public final class Kha implements AutoCloseable {
      * @throws IllegalArgumentException if a name is not that of a worker, or if the worker is a member of etcd
      */
     public synchronized Plan restore(Cluster cluster, Backup backup, String... absent) {
-        var resolved = resources.resolved(cluster);
-        var names = HostNames.ofWorkers(resolved, absent);
-        return planned(() -> resources.restores().plan(resolved, resources.job(resolved, recipe, names), backup));
+        return planned(() -> resources.restore(cluster, recipe, backup, absent));
     }
 
     /**
@@ -623,9 +619,7 @@ public final class Kha implements AutoCloseable {
      * @throws IllegalArgumentException if a name is not that of a worker, or is that of a member of etcd
      */
     public synchronized Plan undoRestore(Cluster cluster, String... absent) {
-        var resolved = resources.resolved(cluster);
-        var names = HostNames.ofWorkers(resolved, absent);
-        return planned(() -> resources.restores().undo(resolved, resources.job(resolved, recipe, names)));
+        return planned(() -> resources.undoRestore(cluster, recipe, absent));
     }
 
     /**

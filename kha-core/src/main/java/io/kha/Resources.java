@@ -146,7 +146,7 @@ final class Resources implements AutoCloseable {
     }
 
     /** The job that applies a definition. */
-    Job job(Cluster cluster, Recipe recipe, Set<String> absent) throws InterruptedException {
+    private Job job(Cluster cluster, Recipe recipe, Set<String> absent) throws InterruptedException {
         return ClusterJob.apply(recipe, inventories.fetched(cluster), absent);
     }
 
@@ -193,7 +193,19 @@ final class Resources implements AutoCloseable {
                 .copy(snapshot.master(), snapshot.folder());
     }
 
-    Plan restore(Cluster resolved, KeptSnapshot snapshot, Job apply) throws InterruptedException {
+    Plan undoRestore(Cluster cluster, Recipe recipe, String... absent) throws InterruptedException {
+        var resolved = resolved(cluster);
+        return restores.undo(resolved, job(resolved, recipe, HostNames.ofWorkers(resolved, absent)));
+    }
+
+    Plan restore(Cluster cluster, Recipe recipe, Backup backup, String... absent) throws InterruptedException {
+        var resolved = resolved(cluster);
+        return restores.plan(resolved, job(resolved, recipe, HostNames.ofWorkers(resolved, absent)), backup);
+    }
+
+    Plan restore(Cluster cluster, Recipe recipe, KeptSnapshot snapshot, String... absent) throws InterruptedException {
+        var resolved = resolved(cluster);
+        var apply = job(resolved, recipe, HostNames.of(resolved, absent));
         return new KeptSnapshots(engine, resolved).restore(snapshot.master(), snapshot.folder(), restores, apply);
     }
 
@@ -211,10 +223,6 @@ final class Resources implements AutoCloseable {
 
     Engine engine() {
         return engine;
-    }
-
-    Restores restores() {
-        return restores;
     }
 
     Inventories inventories() {

@@ -51,6 +51,12 @@ class SignedTest {
             kha.apply(kha.plan(outside.of(cluster))).orThrow();
             assertEquals(List.of(), kha.verify(cluster).findings());
             assertTrue(kha.plan(outside.of(cluster)).isEmpty());
+
+            fleet.advance(Duration.ofDays(300));
+            assertTrue(kha.renew(outside.of(cluster)).errors().toString().contains("kha.requests"));
+            outside.sign(kha.requests(outside.of(cluster)), 800);
+            kha.apply(kha.renew(outside.of(cluster))).orThrow();
+            assertTrue(kha.plan(outside.of(cluster)).isUpToDate());
         }
     }
 }

@@ -14,6 +14,7 @@ import io.kha.Kubeadm;
 import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.PlannedStep;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.testing.Fault;
@@ -141,6 +142,18 @@ class RenewalAloneTest extends WithSeededHosts {
         renew(cluster, "m1");
         fleet.boot(fleet.host("m1"));
         assertEquals(List.of("m1"), due());
+    }
+
+    @Test
+    void aCertificateOfAnotherSubjectIsNotSigned() {
+        running("binaries");
+        var path = "/etc/kubernetes/pki/kubelet.crt";
+        fleet.host("w1").write(path, fleet.host("m1").text(APISERVER));
+        fleet.advance(Duration.ofDays(350));
+        var signed = kha.renew(cluster).steps().stream()
+                .filter(step -> step.ops().stream().anyMatch(op -> op.with().containsValue(path)))
+                .map(PlannedStep::host);
+        assertEquals(List.of("m1", "m2"), signed.toList());
     }
 
     @Test

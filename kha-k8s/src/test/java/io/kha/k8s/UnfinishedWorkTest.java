@@ -87,8 +87,10 @@ class UnfinishedWorkTest extends WithSeededHosts {
     }
 
     @Test
-    void aRotationNamesItsNextStage() {
+    void aRotationNamesItsNextStage_andCertificatesAreRenewedMeanwhile() {
         kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)).orThrow();
+        fleet.advance(Duration.ofDays(350));
+        assertEquals(3, kha.apply(kha.renew(cluster)).orThrow().changes());
         fleet.crash(fleet.host("m1"));
         assertEquals(List.of("rotation[]"), unfinished());
         assertTrue(remedy().contains("ISSUE_NEW"));

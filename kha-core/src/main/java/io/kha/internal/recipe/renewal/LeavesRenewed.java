@@ -45,7 +45,12 @@ final class LeavesRenewed extends NamedStep implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(ServingCertificate.reads(scope));
-        leaves(scope.host(), scope.cluster()).forEach(leaf -> reads.addAll(leaf.reads()));
+        for (var leaf : leaves(scope.host(), scope.cluster())) {
+            reads.addAll(leaf.reads());
+            if (OutsideAuthority.outside(scope.cluster())) {
+                reads.add(OutsideAuthority.publicKey(leaf));
+            }
+        }
         return reads;
     }
 
