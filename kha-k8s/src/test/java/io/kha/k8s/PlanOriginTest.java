@@ -49,7 +49,7 @@ class PlanOriginTest extends WithSeededHosts {
             refused(plan.toJson(), "saved for another definition");
             var earlier = plan.toJson()
                     .replace("\"format\" : 4", "\"format\" : 3")
-                    .replaceFirst("\"origin\" : \\{[^}]*},", "");
+                    .replaceFirst("(?s)\"origin\" : \\{.*?\n  },", "");
             refused(earlier, "may be for another definition");
         }
     }

@@ -137,7 +137,7 @@ class SavedPlanTest {
     void oneOfAnEarlierKhaIsAppliedWhereTheSameIsDone(String text, String refusal) {
         var json = saved(CURIOUS)
                 .replace("\"format\" : 4", "\"format\" : 3")
-                .replaceFirst("\"origin\" : \\{[^}]*},", "")
+                .replaceFirst("(?s)\"origin\" : \\{.*?\n  },", "")
                 .replaceAll("\"seen\" : \"[^\"]*\"", "\"seen\" : \"" + "0".repeat(64) + "\"")
                 .replace("write /opt/a 0644", "puts /opt/a there")
                 .replace("\"title\" : \"curious\"", "\"title\" : \"another\"");
