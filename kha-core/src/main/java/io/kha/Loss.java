@@ -126,7 +126,7 @@ public final class Loss {
      */
     public boolean isAcceptable() {
         return ACCEPTABLE.contains(kind)
-                && !(List.of(OBJECT, OBJECT_DATA).contains(kind)
+                && !(List.of(OBJECT, OBJECT_DATA, CHANGE_BY_HAND).contains(kind)
                         && HOLDS_DATA.matcher(name).matches());
     }
 

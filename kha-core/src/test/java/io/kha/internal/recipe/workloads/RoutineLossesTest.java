@@ -40,7 +40,7 @@ class RoutineLossesTest {
         "shop/?/a, false"
     })
     void objectsThatHoldDataAreNeverAccepted(String name, boolean accepted) {
-        for (var kind : List.of(Loss.OBJECT, Loss.OBJECT_DATA)) {
+        for (var kind : List.of(Loss.OBJECT, Loss.OBJECT_DATA, Loss.CHANGE_BY_HAND)) {
             assertEquals(accepted, Loss.accepting(List.of(kind)).test(Loss.of(kind, "", name, "", "")));
         }
     }
