@@ -10,6 +10,7 @@ import io.kha.Binaries;
 import io.kha.CertificateStatus;
 import io.kha.Cluster;
 import io.kha.Etcd;
+import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Manifests;
 import io.kha.Outcome;
@@ -166,5 +167,31 @@ class RenewalAloneTest extends WithSeededHosts {
         assertTrue(kha.renew(left).isUpToDate());
         fleet.host("m2").skew(Duration.ofHours(-1));
         assertTrue(kha.renew(left).errors().toString().contains("clock"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "init, cannot be renamed",
+        "init, bindPort",
+        "init, already a master",
+        "init, etcd is stacked",
+        "external, etcd is external",
+        "binaries, made from binaries"
+    })
+    void aDefinitionThatMistakesTheNodesIsRefused(String layout, String words) {
+        var ofKubeadm = cluster;
+        running(layout);
+        fleet.advance(Duration.ofDays(400));
+        var edited =
+                switch (words) {
+                    case "cannot be renamed" -> cluster.with(c -> c.workers(Host.of("w9", w1.address())));
+                    case "bindPort" -> cluster.with(c -> c.kubeadm(k -> k.bindPort(6543)));
+                    case "already a master" -> cluster.with(c -> c.masters(m1).workers(m2, m3, w1));
+                    case "etcd is stacked" -> cluster.with(c -> c.etcd(Etcd.external()));
+                    case "etcd is external" -> cluster.with(c -> c.masters(m1, m2, m3).etcd(Etcd.stacked()));
+                    default -> ofKubeadm.with(c -> c.masters(m1, m2, m3));
+                };
+        var plan = kha.renew(edited);
+        assertTrue(plan.errors().toString().contains(words), plan::diff);
     }
 }

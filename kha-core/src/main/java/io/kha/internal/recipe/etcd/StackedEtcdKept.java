@@ -36,8 +36,8 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                 Lists.with(StackedFlags.READS, Apiservers.MANIFEST, Ownership.CLAIM, EXISTING));
     }
 
-    @Override
-    public Decision decide(Seen seen, Fleet fleet) {
+    /** Refuses only another kind of etcd. */
+    public static Decision kind(Seen seen, Fleet fleet) {
         if (!Ownership.isOurs(seen.host(), fleet)) {
             return Decision.satisfied();
         }
@@ -64,8 +64,18 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                     ? otherKind(seen, fleet, "external")
                     : Decision.satisfied();
         }
-        if (!etcd.isStacked()) {
-            return otherKind(seen, fleet, "stacked");
+        return etcd.isStacked() ? Decision.satisfied() : otherKind(seen, fleet, "stacked");
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var kind = kind(seen, fleet);
+        var etcd = fleet.cluster().etcd();
+        if (kind instanceof Decision.Refused
+                || !etcd.isStacked()
+                || !Ownership.isOurs(seen.host(), fleet)
+                || !seen.get(StackedEtcd.MANIFEST).exists()) {
+            return kind;
         }
         var pod = StaticPod.of(seen, "etcd");
         var folder = pod.hostPath(etcd.dataDir()).orElse(etcd.dataDir());

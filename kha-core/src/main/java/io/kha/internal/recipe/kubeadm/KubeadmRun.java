@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.binaries.SettingsKept;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -61,12 +63,32 @@ public record KubeadmRun(String verb, String mark) {
      * there is no document.
      */
     Optional<Decision> otherSettings(Seen seen, Cluster cluster) {
-        var changed = KubeadmSettings.changed(seen.text(config()), cluster, seen.host());
+        return otherSettings(seen, cluster, any -> true);
+    }
+
+    private Optional<Decision> otherSettings(Seen seen, Cluster cluster, Predicate<String> counts) {
+        var changed = KubeadmSettings.changed(seen.text(config()), cluster, seen.host()).stream()
+                .filter(counts)
+                .toList();
         return KubeadmSettings.nodeName(seen.text(config()))
                 .flatMap(name -> Roles.renamed(seen.host(), name, cluster))
                 .or(() -> changed.isEmpty()
                         ? Optional.empty()
                         : Optional.of(settingsRefusal(seen, cluster, changed, config())));
+    }
+
+    /** Refuses a definition that gives a node another role, name or port than it has. Other settings may differ. */
+    public static Optional<Decision> otherNode(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var run = new KubeadmRun("join", cluster.masters().contains(seen.host()) ? Notes.MASTER : Notes.WORKER);
+        if (seen.file(run.mark).size() > 0) {
+            return Optional.of(SettingsKept.otherWay(seen, cluster));
+        }
+        Predicate<String> ports = name -> name.startsWith("kubeadm.bindPort");
+        return run.marked(seen)
+                ? run.otherSettings(seen, cluster, ports)
+                        .or(() -> INIT.marked(seen) ? INIT.otherSettings(seen, cluster, ports) : Optional.empty())
+                : run.roleChange(seen, fleet);
     }
 
     /** The refusal to change settings of a node. */

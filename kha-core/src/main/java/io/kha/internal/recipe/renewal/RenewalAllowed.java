@@ -1,16 +1,20 @@
 package io.kha.internal.recipe.renewal;
 
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.SettingsKept;
+import io.kha.internal.recipe.etcd.StackedEtcdKept;
 import io.kha.internal.recipe.host.HostFacts;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.pki.AuthoritiesPlaced;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.pki.ServiceAccountKeysPlaced;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
@@ -33,7 +37,9 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
         return Lists.concat(
                 Lists.with(History.READS, HostFacts.CLOCK),
                 new AuthoritiesPlaced().reads(scope),
-                new SettingsKept().reads(scope));
+                new SettingsKept().reads(scope),
+                new StackedEtcdKept().reads(scope),
+                Pending.DOCUMENTS);
     }
 
     @Override
@@ -57,14 +63,20 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
                     "no master that answers has a control plane with the cluster's CAs",
                     "use a definition that names a running master of the cluster");
         }
-        // Kubeconfigs of units get the definition's endpoint, which no apply could change either.
-        if (UnitProgram.KUBELET.hosts(cluster).contains(seen.host())
-                && new SettingsKept().decide(seen, fleet) instanceof Decision.Refused refused) {
+        if (Where.isNode(cluster, seen.host()) && asDefined(seen, fleet) instanceof Decision.Refused refused) {
             return refused;
         }
         return Ownership.hasName(seen.host(), fleet)
                 ? HostFacts.clock(seen).orElseGet(Decision::satisfied)
                 : Decision.satisfied();
+    }
+
+    /** The steps take these from the definition, and no apply could change them either. Kubeconfigs of units get its endpoint too. */
+    private static Decision asDefined(Seen seen, Fleet fleet) {
+        var node = fleet.cluster().binaries().isPresent()
+                ? new SettingsKept().decide(seen, fleet)
+                : KubeadmRun.otherNode(seen, fleet).orElseGet(Decision::satisfied);
+        return node instanceof Decision.Refused || !Roles.isMaster(seen) ? node : StackedEtcdKept.kind(seen, fleet);
     }
 
     /** A rotation has the same rules as in an apply. */
