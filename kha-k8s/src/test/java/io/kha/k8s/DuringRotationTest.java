@@ -301,4 +301,62 @@ class DuringRotationTest {
         rotateFrom(Rotation.ISSUE_NEW);
         isHealthy();
     }
+
+    @Test
+    void aMasterThatHasMissedAStageGivesNobodyItsKey() {
+        rotateUpTo(Rotation.ISSUE_NEW);
+        var old = Map.of("ca.key", text(m1, PKI + "ca.key"), "ca.crt", text(m1, PKI + "ca.crt"));
+        apply(stage(Rotation.ISSUE_NEW)).orThrow();
+        old.forEach((name, text) -> fleet.host(m1.name()).write(PKI + name, text));
+        advises(kha.plan(cluster).errors(), "kha never overwrites a CA");
+
+        old.keySet().forEach(name -> fleet.host(m1.name()).delete(PKI + name));
+        apply(kha.plan(cluster)).orThrow();
+        assertEquals(text(m2, PKI + "ca.key"), text(m1, PKI + "ca.key"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewMasterWithAnotherCaIsRefused(boolean onlyTheNoteIsLeft) {
+        rotateUpTo(Rotation.DISTRUST_OLD);
+        if (onlyTheNoteIsLeft) {
+            interrupt(stage(Rotation.DISTRUST_OLD), m3, "remove " + PKI + "rotation/");
+        }
+        for (var name : List.of("ca.key", "ca.crt")) {
+            fleet.host(m4.name()).write(PKI + name, text(m2, PKI + "front-proxy-" + name));
+        }
+        replaceFirstMaster();
+        advises(kha.plan(cluster).errors(), "kha never overwrites a CA");
+    }
+
+    @Test
+    void aWorkerMayHaveBothCasInTheOrderOfClusterInfo() {
+        rotateUpTo(Rotation.DISTRUST_OLD);
+        var old = text(m1, PKI + "rotation/cluster-ca-old.pem");
+        fleet.host(w1.name()).write(PKI + "ca.crt", old);
+        advises(stage(Rotation.DISTRUST_OLD).errors(), "that stage again");
+        fleet.host(w1.name()).write(PKI + "ca.crt", old + text(m1, PKI + "rotation/cluster-ca-new.pem"));
+        assertEquals(List.of(), stage(Rotation.DISTRUST_OLD).errors());
+    }
+
+    @Test
+    void theLastStageRefusesAnotherClustersHostAlsoWithoutARotation() {
+        fleet.host(m2.name()).write("/var/lib/kha/cluster", "stage\n");
+        var plan = stage(Rotation.DISTRUST_OLD);
+        assertTrue(plan.errors().toString().contains("belongs to the cluster \"stage\""), plan::diff);
+    }
+
+    @Test
+    void aLiveHostStaysSoThatADeadOneCanLeaveWhileTheSignerChanges() {
+        rotateUpTo(Rotation.ISSUE_NEW);
+        interrupt(stage(Rotation.ISSUE_NEW), m3, PKI + "ca.key");
+        replaceFirstMaster();
+        cluster = cluster.with(c -> c.workers(w2).leaving(List.of(m1, w1)));
+        assertInstanceOf(Outcome.Cancelled.class, apply(kha.plan(cluster)));
+        advises(stage(Rotation.ISSUE_NEW).errors(), APPLY + ", with [" + w1 + "] back in the cluster");
+
+        cluster = cluster.with(c -> c.workers(w1, w2).leaving(List.of(m1)));
+        assertInstanceOf(Outcome.Cancelled.class, apply(kha.plan(cluster)));
+        apply(stage(Rotation.ISSUE_NEW)).orThrow();
+    }
 }

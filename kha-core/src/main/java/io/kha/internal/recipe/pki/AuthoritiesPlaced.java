@@ -3,6 +3,7 @@ package io.kha.internal.recipe.pki;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedy;
@@ -51,7 +52,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                 present.remove(Content.of(g.certificate()).sha256()); // an operator may have copied the given text
                 present.putIfAbsent(Content.of(CaFiles.read(g).certificate()).sha256(), seen.host());
             });
-            if (present.size() > 1 && RotationNote.of(fleet).isEmpty()) {
+            if (present.size() > 1 && !differsByRotation(ca, fleet)) {
                 if (given.isPresent() && ca.present(fleet).size() == 1) {
                     return Decision.refused(
                             "pki",
@@ -82,6 +83,18 @@ public final class AuthoritiesPlaced extends NamedStep {
             ops.addAll(place(seen, fleet, ca));
         }
         return Decision.of("the CA files are missing or differ from the other masters", ops);
+    }
+
+    /** Bundles differ in any stage, but keys only while the signer changes. A master that has missed that must not hand out its key. */
+    private static boolean differsByRotation(CaFiles ca, Fleet fleet) {
+        var note = RotationNote.underWay(fleet);
+        if (note.isEmpty() || note.get().hasTwoSigners() || ca.present(fleet).size() < 2) {
+            return note.isPresent();
+        }
+        var keys = Apiservers.existing(fleet).stream()
+                .map(master -> fleet.seen(master).file(ca.key()).sha256())
+                .filter(digest -> !digest.isEmpty());
+        return keys.distinct().count() < 2;
     }
 
     /** Refuses when a running cluster's CA has lost its certificate, or certificate and key. kha puts no new CA in its place. */

@@ -68,7 +68,7 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep implements Re
     public Decision decide(Seen seen, Fleet fleet) {
         var keepers = keepers(fleet);
         if ((differ(keepers, PUBLIC, fleet) || differ(keepers, KEY, fleet))
-                && RotationNote.of(fleet).isEmpty()) {
+                && RotationNote.underWay(fleet).isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
                     "the masters have different service-account keys: " + keepers,

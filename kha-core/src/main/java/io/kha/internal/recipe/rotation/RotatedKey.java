@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The files of a key under rotation. The usual file of trust gets both certificates, the signer's first; masters keep the old and the new aside. */
 record RotatedKey(Rotation.Key key) {
@@ -90,6 +91,15 @@ record RotatedKey(Rotation.Key key) {
                         .flatMap(ca -> ca.given(fleet.cluster()))
                         .filter(given -> !CaFiles.read(given).certificate().equals(after(fleet)))
                         .isPresent();
+    }
+
+    /** Whether a host has a CA or public key that is neither the old nor the new one of a running master. */
+    boolean isForeign(Seen host, Seen master) {
+        if (!host.file(trusted()).isFile() || host.file(trusted()).sha256().equals(master.file(trusted()).sha256())) {
+            return false;
+        }
+        var first = host.text(trusted()).split("-----END", 2)[0].strip();
+        return Stream.of(trusted(), aside("old.pem")).map(master::text).noneMatch(own -> own.contains(first));
     }
 
     boolean isMade(Seen master) {

@@ -79,6 +79,11 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var note = RotationNote.of(fleet);
+        var foreign = seen.host().equals(Fleet.API) ? Optional.<Problem>empty() : Ownership.refusal(seen.host(), fleet);
+        if (foreign.isPresent()) {
+            return Decision.refused(
+                    foreign.get().where(), foreign.get().what(), foreign.get().remedy());
+        }
         if (note.isEmpty() && stage == Rotation.DISTRUST_OLD) {
             return Decision.satisfied(); // like any stage that is run again
         }
@@ -94,17 +99,17 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                             .isPresent())
                     .toList();
             if (!leaving.isEmpty()) {
-                return Decision.refused(WHERE, "these nodes have not left yet: " + leaving, applyFirst(fleet));
+                // Nodes are deleted together, so dead ones would wait with these.
+                var live = cluster.leaving().stream()
+                        .filter(host -> joinsWait && ReadyWorkloads.isReady(Repairs.node(host, fleet)))
+                        .toList();
+                var keep = live.isEmpty() ? "" : ", with " + live + " back in the cluster until this stage has ended";
+                return Decision.refused(WHERE, "these nodes have not left yet: " + leaving, applyFirst(fleet) + keep);
             }
             // a stage that was cut off may have to bring the API back
             return note.map(RotationNote::done).orElse(true)
                     ? otherNodes(fleet, note.map(RotationNote::keys).orElse(keys))
                     : Decision.satisfied();
-        }
-        var foreign = Ownership.refusal(seen.host(), fleet);
-        if (foreign.isPresent()) {
-            return Decision.refused(
-                    foreign.get().where(), foreign.get().what(), foreign.get().remedy());
         }
         if (!Ownership.isOurs(seen.host(), fleet) || (Where.isNode(cluster, seen.host()) && mustJoin(seen, fleet))) {
             return Decision.refused(seen.host().name(), "the host is not part of the cluster yet", applyFirst(fleet));

@@ -49,12 +49,23 @@ public final class RotationKeysCopied extends NamedStep implements MaintenanceSt
         if (RotationNote.underWay(fleet).isEmpty() || Roles.isNode(seen)) {
             return Decision.satisfied();
         }
-        return Decision.of(
-                "the host joins during a rotation",
-                Apiservers.existing(fleet).stream()
-                        .findFirst()
-                        .map(master -> copies(fleet.seen(master), seen, fleet))
-                        .orElse(List.of()));
+        return Apiservers.existing(fleet).stream()
+                .findFirst()
+                .map(master -> decide(fleet.seen(master), seen, fleet))
+                .orElseGet(Decision::satisfied);
+    }
+
+    private static Decision decide(Seen from, Seen to, Fleet fleet) {
+        var foreign = RotationRecipe.ALL.stream()
+                .filter(key -> !key.files(fleet.cluster()).isEmpty() && key.isForeign(to, from))
+                .map(RotatedKey::trusted)
+                .toList();
+        return foreign.isEmpty()
+                ? Decision.of("the host joins during a rotation", copies(from, to, fleet))
+                : Decision.refused(
+                        to.host().name(),
+                        "these files are not the cluster's: " + String.join(", ", foreign),
+                        "move them away with their keys; kha never overwrites a CA");
     }
 
     private static List<Op> copies(Seen from, Seen to, Fleet fleet) {

@@ -56,8 +56,13 @@ record RotationProven(Rotation stage) implements Step {
     }
 
     private Stream<String> behind(RotatedKey key, Seen seen, Fleet fleet) {
+        // Older kubeadm gives a joining worker the bundle of cluster-info, in the first stage's order. Only a signer depends on the order.
+        var orders = stage == Rotation.ISSUE_NEW && !fleet.cluster().masters().contains(seen.host())
+                ? List.of(stage, Rotation.TRUST_BOTH)
+                : List.of(stage);
         var trust = Stream.of(key.trusted())
-                .filter(path -> seen.file(path).exists() && !seen.text(path).equals(key.trustedAfter(stage, fleet)));
+                .filter(path -> seen.file(path).exists()
+                        && orders.stream().noneMatch(order -> seen.text(path).equals(key.trustedAfter(order, fleet))));
         if (stage != Rotation.ISSUE_NEW || key.authority().isEmpty()) {
             return trust;
         }
