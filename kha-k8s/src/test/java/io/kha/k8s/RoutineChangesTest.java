@@ -171,4 +171,34 @@ class RoutineChangesTest {
         return fleet.ask("PATCH", "/api/v1/nodes/w1", "application/merge-patch+json", label)
                 .found();
     }
+
+    @Test
+    void aJobMayWaitForTheNodeInRepair() throws IOException {
+        var job = """
+                apiVersion: batch/v1
+                kind: Job
+                metadata: {name: migrate-20261231, namespace: default}
+                spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}], %s}}}
+                """;
+        fleet.crash(fleet.host("w1"));
+        fleet.advance(Duration.ofMinutes(6));
+        var cluster = inRepair(false, job.formatted(ON_W1));
+        says(assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster))), "not Complete");
+
+        // Simulated Jobs get no pods.
+        var pod = """
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  name: migrate
+                  namespace: default
+                  ownerReferences: [{apiVersion: batch/v1, kind: Job, name: migrate-20261231, controller: true}]
+                spec: {containers: [{name: a, image: a}], %s}
+                status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable}]}
+                """.formatted(ON_W1);
+        assertEquals(201, fleet.ask("POST", "/api/v1/namespaces/default/pods", "application/json", pod).status());
+        var report = kha.verify(applied(cluster));
+        assertTrue(report.healthy(), report::toString);
+        says(report.findings(), "not Complete yet; the missing pods need a node that is out for repair");
+    }
 }

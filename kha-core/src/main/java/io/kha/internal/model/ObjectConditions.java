@@ -112,6 +112,11 @@ public final class ObjectConditions {
 
     /** What a rollout waits for; empty if it has ended, or if the workload replaces no pods by itself. */
     static String rollout(String kind, JsonNode workload) {
+        if (kind.equals("JobList")) {
+            return ReadyWorkloads.condition(workload, "Complete").path("status").asText().equals("True")
+                    ? ""
+                    : "not Complete yet";
+        }
         var status = workload.path("status");
         int wanted = workload.at("/spec/replicas").asInt(1);
         if (workload.at("/spec/updateStrategy/type").asText().equals("OnDelete")) {

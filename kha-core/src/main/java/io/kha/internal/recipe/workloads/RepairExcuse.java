@@ -30,20 +30,34 @@ public final class RepairExcuse {
     }
 
     public boolean covers(String kind, JsonNode workload) {
-        if (out.isEmpty()
-                || workload.at("/status/observedGeneration").asLong()
-                        < workload.at("/metadata/generation").asLong()
-                || !ReadyWorkloads.condition(workload, "ReplicaFailure").isMissingNode()) {
+        // A Job's status has no generation.
+        boolean unseen = !kind.equals("Job")
+                && workload.at("/status/observedGeneration").asLong()
+                        < workload.at("/metadata/generation").asLong();
+        boolean fails = Stream.of("ReplicaFailure", "FailureTarget", "Failed")
+                .anyMatch(type -> !ReadyWorkloads.condition(workload, type).isMissingNode());
+        if (out.isEmpty() || unseen || fails) {
             return false;
         }
+        // A rolling Deployment replaces a pod without waiting for its end, which on a dead node never comes.
+        boolean replacesAtOnce = workload.at("/spec/strategy/type").asText().equals("RollingUpdate");
+        var name = ApiLists.name(workload);
         var namespace = Budgets.namespace(workload);
         var unready = items("/api/v1/namespaces/" + namespace + "/pods")
                 .filter(pod -> !ReadyWorkloads.isReady(pod)
                         && !pod.at("/status/phase").asText().matches("Succeeded|Failed"))
+                .filter(pod -> !replacesAtOnce || Workloads.lives(pod))
+                .filter(pod -> Budgets.namespace(pod).equals(namespace) && belongsTo(pod, kind + "/" + name))
                 .map(Pod::new)
-                .filter(pod -> pod.workload().equals(namespace + "/" + kind + "/" + ApiLists.name(workload)))
                 .toList();
         return !unready.isEmpty() && unready.stream().allMatch(pod -> out.contains(pod.node) || waitsForNode(pod));
+    }
+
+    /** The owners count too, because the controller's name leaves out a Job's time stamp. */
+    private static boolean belongsTo(JsonNode pod, String workload) {
+        var owners = Lists.stream(pod.at("/metadata/ownerReferences"))
+                .map(owner -> owner.path("kind").asText() + "/" + owner.path("name").asText());
+        return Stream.concat(ReadyWorkloads.controller(pod).stream(), owners).anyMatch(workload::equals);
     }
 
     private boolean waitsForNode(Pod pod) {

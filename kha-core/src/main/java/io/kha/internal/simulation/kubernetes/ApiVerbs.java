@@ -69,9 +69,10 @@ public record ApiVerbs(ApiObjects objects, String version) {
             return status(404, "NotFound", "the server could not find the requested resource");
         }
         if (path.name().isEmpty()) {
-            var list = Json.object()
-                    .put("apiVersion", path.apiVersion())
-                    .put("kind", KINDS.getOrDefault(path.resource(), "") + "List");
+            var kind = KINDS.containsKey(path.resource())
+                    ? KINDS.get(path.resource())
+                    : ApiKinds.kind(path.resource()).orElse("");
+            var list = Json.object().put("apiVersion", path.apiVersion()).put("kind", kind + "List");
             list.putObject("metadata").put("resourceVersion", String.valueOf(objects.version()));
             var items = list.putArray("items");
             objects.list(path.resource(), path.namespace()).stream()

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.step.RepairWaits;
 import io.kha.transport.Op;
@@ -18,10 +19,14 @@ class RepairExcuseTest {
     private final GivenWorkloads given = new GivenWorkloads();
 
     private boolean isExcused(String status) {
+        var set = json("{metadata: {name: 'db', namespace: 'shop', generation: 2}, status: {" + status + "}}");
+        return covers("StatefulSet", set);
+    }
+
+    private boolean covers(String kind, JsonNode workload) {
         var names = List.of(RepairWaits.NODE + "out");
         var wait = new Op.AwaitCondition("", "/", names, 0, ObjectConditions.ROLLED_OUT, Duration.ZERO, Duration.ZERO);
-        var set = json("{metadata: {name: 'db', namespace: 'shop', generation: 2}, status: {" + status + "}}");
-        return new RepairExcuse(wait, given::list).covers("StatefulSet", set);
+        return new RepairExcuse(wait, given::list).covers(kind, workload);
     }
 
     @ParameterizedTest
@@ -53,5 +58,17 @@ class RepairExcuseTest {
         assertFalse(isExcused("observedGeneration: 2, conditions: [{type: 'ReplicaFailure'}]"));
         given.pod("db", "other", "1", "").remove("status");
         assertFalse(isExcused("observedGeneration: 2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"StatefulSet,,,true", "Deployment,Recreate,,true", "Deployment,RollingUpdate,,false", "Job,,,true", "Job,,Failed,false"})
+    void aPodThatCannotEndOnThatNodeExcusesOnlyWhatWaitsForIt(String kind, String strategy, String condition, boolean excused) {
+        var pod = given.pod("db", "out", "1", "");
+        pod.withObject("/metadata").put("deletionTimestamp", "2026-01-01T00:00:00Z");
+        pod.withObject("/metadata/ownerReferences/0").put("kind", kind);
+        var workload = json("{metadata: {name: 'db', namespace: 'shop'}}");
+        workload.withObject("/spec/strategy").put("type", strategy);
+        workload.withArray("/status/conditions").addObject().put("type", condition);
+        assertEquals(excused, covers(kind, workload));
     }
 }

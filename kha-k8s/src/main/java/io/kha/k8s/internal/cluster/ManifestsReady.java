@@ -50,7 +50,10 @@ final class ManifestsReady extends ApiStep {
                 Optional.of(RepairWaits.excusing(
                         Wait.rolledOut(desired.name() + " has rolled out", desired.path(), limit), cluster));
             case "batch/v1 Job" ->
-                Optional.of(Wait.has(desired.name() + " is complete", desired.path(), "Complete", limit));
+                Optional.of(cluster.outForRepair().isEmpty()
+                        ? Wait.has(desired.name() + " is complete", desired.path(), "Complete", limit)
+                        : RepairWaits.excusing(
+                                Wait.rolledOut(desired.name() + " is complete", desired.path(), limit), cluster));
             case "apiregistration.k8s.io/v1 APIService" ->
                 Optional.of(Wait.has(desired.name() + " is available", desired.path(), "Available", limit));
             default -> Optional.empty();
