@@ -1,4 +1,4 @@
 given:
   m2: {silent: true}
 expect:
-  refused: {where: m1, what: some etcd members do not answer, remedy: make these members reachable}
+  refused: {where: m1, what: some etcd members do not answer, remedy: "reachable; if that cannot be done, delete"}

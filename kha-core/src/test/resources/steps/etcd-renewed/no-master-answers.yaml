@@ -6,4 +6,4 @@ done: [{on: e1, days-ago: 300}]
 but: {m1: {silent: true}, m2: {silent: true}, m3: {silent: true}}
 on: e1
 expect:
-  refused: {where: /etc/kubernetes/pki/etcd/ca.crt, what: some masters do not answer, remedy: make these masters reachable}
+  refused: {where: /etc/kubernetes/pki/etcd/ca.crt, what: some masters do not answer, remedy: "reachable; if that cannot be done, delete"}

@@ -174,7 +174,7 @@ class KeptHostsTest {
 
         define(text);
         kha(0, "simulate --off 10.0.0.12,10.0.0.14");
-        var said = kha(1, "plan", "--survivor ip-10-0-0-13", "delete the lost hosts from the definition");
+        var said = kha(1, "plan", "--survivor ip-10-0-0-13", "delete ip-10-0-0-14,ip-10-0-0-12 from the definition");
         assertFalse(said.contains("--absent"), said);
         kha(2, "verify", "\n    if more than half of etcd's members can come back");
         kha(0, "backup ./backup --survivor 10.0.0.13");

@@ -1,5 +1,6 @@
 package io.kha.step;
 
+import io.kha.internal.remedy.Remedy;
 import io.kha.transport.Read;
 import java.util.List;
 
@@ -39,6 +40,6 @@ public interface Step {
                 "the step cannot be planned: " + unknown.getMessage(),
                 unknown.why() == UnknownRead.Why.UNSETTLED
                         ? "apply the definition's other changes first, then plan again"
-                        : "make the host reachable, then plan again");
+                        : (fleet.cluster().outForRepair().contains(unknown.host()) ? Remedy.END_REPAIR : Remedy.REACH).in(fleet, "the host") + ", then plan again");
     }
 }

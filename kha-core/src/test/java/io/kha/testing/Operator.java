@@ -157,7 +157,7 @@ final class Operator {
             return without(
                     cluster,
                     hostsIn(found.get().where() + " " + found.get().what()).subList(0, 1));
-        } else if (saying(problems, "take the hosts out of leaving|keep it among the masters")
+        } else if (saying(problems, "for a new cluster, delete|keep it among the masters")
                 .isPresent()) {
             var masters = Stream.concat(
                             cluster.masters().stream(),

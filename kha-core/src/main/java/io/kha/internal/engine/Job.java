@@ -41,8 +41,12 @@ public interface Job {
      */
     List<Problem> review(Reviewer.Draft plan, boolean refused);
 
-    /** How the remedy for a host that does not answer ends; it begins with making the host reachable. */
-    String silentAdvice(Host host, Cluster cluster);
+    /**
+     * How the remedy for a host that does not answer ends; it begins with making the host reachable.
+     *
+     * @param canLeave whether enough masters and members answer to go on without it, and to remove it
+     */
+    String silentAdvice(Host host, Cluster cluster, boolean canLeave);
 
     /** How a caller leaves out workers that cause errors; empty if plans do not advise that. */
     Optional<WorkerAdvice> workerAdvice();

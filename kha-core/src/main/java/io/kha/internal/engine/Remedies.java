@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.model.InitializedNodes;
@@ -14,11 +15,15 @@ import io.kha.transport.OpResult;
 import io.kha.transport.Read;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What an operator does next when an operation fails. */
 public final class Remedies {
     private static final String AGAIN = ", then apply again; finished steps are not repeated";
     private static final String SHOWN = "fix the cause shown above";
+
+    /** What the API answers to an eviction. */
+    private static final String PDB_REFUSES = "would violate the pod's disruption budget";
 
     /** What kubeadm says when it has waited in vain, which names no cause. */
     private static final Pattern GAVE_UP =
@@ -46,7 +51,22 @@ public final class Remedies {
     static String reach(Host host) {
         return host.equals(Fleet.API)
                 ? "make the apiserver of a master answer (its log says why it does not)"
-                : "make " + host + " reachable";
+                : Remedy.REACH.in(Wording.COMMAND, host);
+    }
+
+    /** The alternative for a host that will never answer again, and {@link #canLeave}. */
+    public static String ifLost(Cluster cluster) {
+        return "; if it is lost for good, move it to " + Remedy.LEAVING.in(cluster) + " and apply " + Remedy.NEW_PLAN.in(cluster);
+    }
+
+    /** Whether there is a cluster, with enough masters and members to remove a host that does not answer. */
+    static boolean canLeave(Host host, Cluster cluster, Facts facts) {
+        return cluster.hosts().contains(host)
+                && !facts.refuses(host)
+                && !Survey.mastersWithKubeconfig(cluster, facts).isEmpty()
+                && Stream.of(cluster.masters(), cluster.etcdMembers())
+                        .filter(hosts -> !hosts.isEmpty())
+                        .allMatch(hosts -> 2 * hosts.stream().filter(it -> facts.silence(it) == null).count() > hosts.size());
     }
 
     static String of(Op op, OpResult result, Cause cause, Wording wording) {
@@ -73,6 +93,9 @@ public final class Remedies {
 
     private static String first(Op op, OpResult result, Cause cause, Wording wording) {
         var said = result.err() + result.out();
+        if (said.contains(PDB_REFUSES)) {
+            return Remedy.ALLOW_EVICTION.in(wording);
+        }
         if (cause.sure() || !beside(said).equals(SHOWN)) {
             return beside(cause.sure() ? said + cause.text() : said);
         }

@@ -2,7 +2,9 @@ package io.kha.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kha.Wording;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
@@ -27,7 +29,7 @@ public final class ReadyWorkloads {
     public static final String CONDITION = "io.kha/ReadyAsBefore";
 
     public static final String REMEDY =
-            "remove what keeps the pods from running, or raise maintenance.drainTimeout if they only need"
+            Remedy.MAKE_ROOM.in(Wording.COMMAND) + ", or raise maintenance.drainTimeout if they only need"
                     + " more time, or give them up with `kubectl annotate nodes --all " + NodeRoles.READY_BEFORE + "-`";
 
     /** The kinds that keep a number of pods ready, with their lists. */

@@ -10,6 +10,7 @@ import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.engine.Job;
+import io.kha.internal.engine.Remedies;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.Highlights;
 import io.kha.internal.recipe.PlanIdentity;
@@ -99,15 +100,17 @@ public record ClusterJob(
     }
 
     @Override
-    public String silentAdvice(Host host, Cluster cluster) {
+    public String silentAdvice(Host host, Cluster cluster, boolean canLeave) {
+        // Only an ordinary plan knows what is left of etcd.
+        var lost = canLeave
+                ? Remedies.ifLost(cluster)
+                : "; if it is lost for good, " + Remedy.PLAN.in(cluster) + " tells how to go on";
         return switch (name.get(0)) {
-            case APPLY -> ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host));
-            case RENEW -> "; or go on without it: " + Remedy.RENEW_WITHOUT.in(cluster, List.of(host));
+            case APPLY -> ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host)) + (canLeave ? lost : "");
+            case RENEW -> (canLeave ? "; or go on without it: " + Remedy.RENEW_WITHOUT.in(cluster, List.of(host)) : "") + lost;
             case RESET_CLUSTER -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
-            case RESET_HOSTS -> ", or name it in " + Remedy.LEAVING.in(cluster);
-            case RESTORE ->
-                "; or keep it switched off, and delete it from the definition or put a bare host in its place";
-            default -> ", then plan again";
+            case RESTORE -> "; or keep it switched off, and " + Restore.by(recipe).orElseThrow().without(host, cluster, canLeave);
+            default -> ", then plan again" + lost;
         };
     }
 

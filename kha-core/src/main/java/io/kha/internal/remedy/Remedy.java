@@ -68,7 +68,11 @@ public enum Remedy {
     // What an operator does in an incident
     REACH("make %s reachable", "make %s reachable"),
     ALLOW_EVICTION("let the PDB allow an eviction", "let the PDB allow an eviction"),
+    MAKE_ROOM("remove what keeps the pods from running", "remove what keeps the pods from running"),
+    GIVE_KEYS("give the keys again", "give the keys again"),
+    AS_IN_BACKUP("define what the backup has", "define what the backup has"),
     ADD_MASTER("add a master", "add a master"),
+    FORGET("delete %s from the definition", "delete %s from the definition"),
     END_REPAIR("remove %s from .outForRepair(..)", "remove %s from `outForRepair`"),
     SET_VERSION(".kubernetes(\"%s\")", "`kubernetes: %s`"),
 

@@ -157,7 +157,7 @@ public final class KeepalivedRuns extends NamedStep {
                         seen.host().name(),
                         "keepalived on " + master + " still lists " + String.join(", ", retired)
                                 + ", which is no longer a master; the VIP could end up on two hosts",
-                        "name that host in " + Remedy.LEAVING.in(fleet) + ", and plan again"));
+                        "name " + String.join(", ", retired) + " in " + Remedy.LEAVING.in(fleet) + ", and plan again"));
             }
         }
         return Optional.empty();

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdImage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -81,7 +82,7 @@ public final class EtcdFormed extends NamedStep {
             return Optional.of(Decision.refused(
                     seen.host().name(),
                     "some etcd members do not answer, and they may hold an existing etcd",
-                    "make these members reachable, or remove them from the definition"));
+                    Repairs.backOrForgotten(fleet.cluster().etcdMembers(), fleet)));
         }
         return members.stream()
                 .filter(host -> EtcdJoined.isBegun(fleet.seen(host), fleet))

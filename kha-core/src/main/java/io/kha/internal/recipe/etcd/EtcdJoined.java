@@ -8,7 +8,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.ControlPlane;
-import io.kha.internal.remedy.Remedy;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
@@ -72,7 +72,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
             return Decision.refused(
                     "etcd",
                     "a member is to be added while others do not answer",
-                    "make these members reachable, or name dead ones in " + Remedy.LEAVING.in(fleet));
+                    Repairs.wayBackAmong(cluster.etcdMembers(), fleet));
         }
         var waiting = cluster.etcdMembers().stream()
                 .filter(m -> isNew(fleet.seen(m), fleet))

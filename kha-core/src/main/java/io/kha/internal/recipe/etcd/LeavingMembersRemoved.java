@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -48,7 +49,7 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
             var away = cluster.etcdMembers().stream().filter(host -> !staying.contains(host)).toList();
             return Decision.refused(
                     "etcd",
-                    "a member is to be removed, but " + Repairs.absence(away, cluster), Repairs.wayBack(away, cluster));
+                    "a member is to be removed, but " + Repairs.absence(away, cluster), SurvivingMembers.wayBack(fleet));
         }
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var ops = new ArrayList<Op>();

@@ -5,9 +5,14 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.LinkedHashMap;
@@ -34,6 +39,17 @@ public final class SurvivingMembers {
                 .toList();
     }
 
+    /** What to do about members that are away. They can only leave an etcd that exists and has a quorum. */
+    public static String wayBack(Fleet fleet) {
+        var members = fleet.cluster().etcdMembers();
+        if (ControlPlane.existingCluster(fleet).isEmpty()) {
+            return Repairs.backOrForgotten(members, fleet);
+        }
+        var lost = 2 * fleet.answering(members).size() <= members.size()
+                && of(fleet).stream().noneMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)));
+        return lost ? remedy(fleet) : Repairs.wayBackAmong(members, fleet);
+    }
+
     /** What to do about an etcd without a quorum. */
     public static String remedy(Fleet fleet) {
         var survivors = of(fleet);
@@ -43,6 +59,7 @@ public final class SurvivingMembers {
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());
+        var silent = fleet.cluster().etcdMembers().stream().filter(host -> !fleet.answers(host)).toList();
         return (expired
                         ? "etcd's certificates have expired. If more than half of its members have their data, first apply the unchanged definition, which renews them; name dead hosts as absent: "
                                 + Remedy.PLAN_ABSENT.in(fleet)
@@ -52,9 +69,24 @@ public final class SurvivingMembers {
                 + (survivors.size() > 1
                         ? ", which tells if one of " + survivors.subList(1, survivors.size()) + " has newer data"
                         : "")
+                + (silent.isEmpty() ? "" : ", " + Remedy.FORGET.in(fleet, silent) + " or put bare hosts in their place")
+                + Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), "")
                 + ", then " + Remedy.RESTORE.applied(fleet.cluster())
-                + ". Before the restore, delete the lost hosts from the definition or put bare ones in their place;"
-                + " name none in leaving, and keep lost hosts switched off";
+                + ". Keep lost hosts switched off";
+    }
+
+    /** That backup gets the version and the endpoint that a master runs with, and its restore needs them in the definition. */
+    private static String unfinishedEdits(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var running = ControlPlane.existing(fleet).map(master -> new RunningSettings(fleet.seen(master), cluster));
+        var version = running.map(RunningSettings::version)
+                .filter(has -> !has.equals(cluster.kubernetes().toString()))
+                .map(has -> ", with " + Remedy.SET_VERSION.in(cluster, has));
+        var endpoint = running.map(RunningSettings::endpoint)
+                .filter(has -> !has.equals(cluster.endpoint().hostPort()))
+                .map(has -> ", with the endpoint " + has);
+        var edits = version.orElse("") + endpoint.orElse("");
+        return edits.isEmpty() ? "" : ", " + Remedy.AS_IN_BACKUP.in(cluster) + edits;
     }
 
     /** The member of that name, if it has this cluster's data and no other member of its etcd that answers has newer data. */

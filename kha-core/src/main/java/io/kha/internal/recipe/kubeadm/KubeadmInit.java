@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
@@ -91,7 +92,7 @@ public final class KubeadmInit extends NamedStep {
             return Decision.refused(
                     "control plane",
                     "some masters do not answer, and one of them may have a control plane",
-                    "make these masters reachable, or remove them from the definition");
+                    Repairs.backOrForgotten(fleet.cluster().masters(), fleet));
         }
         if (!ControlPlane.firstMaster(fleet).filter(seen.host()::equals).isPresent()) {
             return Decision.satisfied();

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.kubeadm;
 
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
@@ -37,7 +38,7 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
                 : Decision.refused(
                         "etcd",
                         "a member is to be added, but " + Repairs.absence(ControlPlane.away(fleet), fleet.cluster()),
- Repairs.wayBack(ControlPlane.away(fleet), fleet.cluster()));
+ SurvivingMembers.wayBack(fleet));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.NamedStep;
@@ -38,7 +39,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
                 return Decision.refused(
                         "kubeadm.encryptionKeys",
                         "the masters have keys for Secrets, but the definition has none",
-                        "give the keys again, which are in " + EncryptionConfig.PATH
+                        Remedy.GIVE_KEYS.in(fleet) + ", which are in " + EncryptionConfig.PATH
                                 + "; kha does not turn encryption off");
             }
         } else if (!seen.get(EncryptionFile.READ).exists()) {

@@ -11,6 +11,7 @@ import io.kha.internal.pki.KeyMaker;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Cells.Cell;
@@ -95,7 +96,7 @@ public enum CaFiles {
                 : Optional.of(Decision.refused(
                         certificate(),
                         "some masters do not answer, and one of them may have this file",
-                        "make these masters reachable, or remove them from the definition"));
+                        Repairs.backOrForgotten(fleet.cluster().masters(), fleet)));
     }
 
     /** Whether this CA has issued a certificate for the request's subject, and it has expired or expires soon. */

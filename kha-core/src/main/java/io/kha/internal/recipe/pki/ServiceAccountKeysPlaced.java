@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.internal.pki.ServiceAccountKeys;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
@@ -88,7 +89,7 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep implements Re
             return Decision.refused(
                     PUBLIC,
                     "some masters do not answer, and one of them may have this file",
-                    "make these masters reachable, or remove them from the definition");
+                    Repairs.backOrForgotten(fleet.cluster().masters(), fleet));
         }
         var keeper = keepers.stream().findFirst();
         var cell = cell(fleet, keeper);

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
@@ -39,7 +40,7 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                 "leaving",
                 "no host that stays has " + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
                         + ", so the cluster would end with " + holding,
-                "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, take the hosts out of leaving");
+                "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, " + Remedy.FORGET.in(fleet, holding));
     }
 
     /** Where no host that stays tells which cluster is meant, any host of its name may have it. */

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -46,6 +47,17 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     /** The history that the backup has. */
     public Optional<History> history() {
         return backup.map(it -> SavedHistory.in(it.contents()));
+    }
+
+    /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */
+    public String without(Host host, Cluster cluster, boolean quorum) {
+        var forget = Remedy.FORGET.in(cluster, "it") + " or put a bare host in its place";
+        if (kind() == Kind.RESTORE || !cluster.etcdMembers().contains(host)) {
+            return forget;
+        }
+        return quorum
+                ? "move it to " + Remedy.LEAVING.in(cluster)
+                : forget + ", then " + Remedy.RESTORE.applied(cluster) + ", as too few members are left to go back";
     }
 
     /** The restore that a recipe carries out. */

@@ -91,7 +91,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         if (!differences.isEmpty()) {
             reasons.add(
                     "the definition differs from the backup's cluster: " + String.join(", ", differences.values()),
-                    "define what the backup has" + (fits ? "" : ", with " + Remedy.SET_VERSION.in(cluster, saved)));
+                    Remedy.AS_IN_BACKUP.in(cluster) + (fits ? "" : ", with " + Remedy.SET_VERSION.in(cluster, saved)));
         }
         fleet.answering(cluster.etcdMembers()).stream()
                 .flatMap(member -> EtcdVersions.wanted(fleet.seen(member), fleet).stream())

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.render.NginxConfig;
@@ -65,12 +66,18 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
         if (!seen.host().equals(ControlPlane.existing(fleet).orElse(null))) {
             return Optional.empty();
         }
-        if (!Where.nodes(cluster).stream().allMatch(fleet::answers)
-                || !cluster.leaving().isEmpty()) {
+        if (!Where.nodes(cluster).stream().allMatch(fleet::answers)) {
             return Optional.of(Decision.refused(
                     "endpoint",
-                    "a move of the endpoint needs all nodes, and some do not answer or are leaving",
-                    "make these hosts reachable, or take them out first, by an apply with the present endpoint"
+                    "a move of the endpoint needs all nodes, and some do not answer",
+                    Repairs.wayBackAmong(Where.nodes(cluster), fleet)));
+        }
+        // A dead host needs no endpoint to leave.
+        if (cluster.leaving().stream().anyMatch(fleet::answers)) {
+            return Optional.of(Decision.refused(
+                    "endpoint",
+                    "a move of the endpoint needs all nodes, and some are leaving",
+                    "take them out first, by an apply with the present endpoint"
                             + inUse(seen, fleet)
                                     .findFirst()
                                     .map(former -> " " + former)

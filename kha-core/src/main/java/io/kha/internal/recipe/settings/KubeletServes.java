@@ -45,6 +45,15 @@ public final class KubeletServes extends NamedStep implements BatchedStep {
                 .or(seen, unused)
                 .map(reason -> settings.decide(
                         seen, fleet, Map.of(SettingGroup.KUBELET, reason), ops -> UNFINISHED.around(seen, ops)))
-                .orElseGet(Decision::satisfied);
+                .orElseGet(() -> feedsOthers(seen, fleet)
+                        ? settings.decide(seen, fleet, Map.of(), ops -> UNFINISHED.around(seen, ops))
+                        : Decision.satisfied());
+    }
+
+    /** Workers take the fields from the ConfigMap, which a master has to write again after a restore. */
+    private static boolean feedsOthers(Seen seen, Fleet fleet) {
+        return fleet.cluster().masters().contains(seen.host())
+                && fleet.answering(fleet.cluster().workers()).stream()
+                        .anyMatch(worker -> ServingCertificate.isUnused(worker, fleet));
     }
 }

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
@@ -63,7 +64,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
         if (!absent.isEmpty()) {
             return refused(
                     WOULD_FAIL + "on these hosts, which do not answer and so get none: " + String.join(", ", absent),
-                    "make these hosts reachable, or name dead ones in " + Remedy.LEAVING.in(planned));
+                    Repairs.wayBackAmong(Where.nodes(fleet.cluster()), fleet));
         }
         // The kubelets restart before the endpoint moves.
         var endpoint = SettingNotes.wanted(planned).lines(SettingGroup.ENDPOINT);

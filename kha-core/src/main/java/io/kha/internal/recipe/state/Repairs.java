@@ -45,9 +45,29 @@ public final class Repairs {
 
     /** The remedy for hosts that are out for repair, or do not answer. */
     public static String wayBack(List<Host> away, Cluster cluster) {
-        var back = away.stream().map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH).in(cluster, host.name()));
-        return Lists.few(back.toList()) + "; if that cannot be done, move " + Lists.few(away.stream().map(Host::name).toList()) + " to " + Remedy.LEAVING.in(cluster)
+        return back(away, cluster) + "; if that cannot be done, move " + Lists.few(away.stream().map(Host::name).toList()) + " to " + Remedy.LEAVING.in(cluster)
                 + (away.stream().anyMatch(cluster.masters()::contains) ? " and " + Remedy.ADD_MASTER.in(cluster) : "");
+    }
+
+    /** The same for those of some hosts that are away. */
+    public static String wayBackAmong(List<Host> hosts, Fleet fleet) {
+        return wayBack(away(hosts, fleet), fleet.cluster());
+    }
+
+    /** The same while there is no cluster which they could leave. */
+    public static String backOrForgotten(List<Host> hosts, Fleet fleet) {
+        var away = away(hosts, fleet);
+        return back(away, fleet.cluster()) + "; if that cannot be done, " + Remedy.FORGET.in(fleet, away);
+    }
+
+    private static List<Host> away(List<Host> hosts, Fleet fleet) {
+        return hosts.stream().filter(host -> !fleet.answers(host)).toList();
+    }
+
+    private static String back(List<Host> away, Cluster cluster) {
+        return Lists.few(away.stream()
+                .map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH).in(cluster, host.name()))
+                .toList());
     }
 
     /** A host's Node as it is now; a missing node if it has none. */

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.StepId;
@@ -68,7 +69,7 @@ public final class DockerProxyChanged extends DrainingStep {
                         ? Optional.of(Decision.refused(
                                 "etcd",
                                 "a restart of Docker stops a member, and some members do not answer",
-                                "make these members reachable, or replace them before the proxy changes"))
+                                Repairs.wayBackAmong(members, fleet)))
                         : member.strangers(seen));
     }
 

@@ -186,7 +186,7 @@ final class Forecast {
                     evicted,
                     true,
                     "it never allows an eviction",
-                    "give the application more replicas, or let the budget allow one pod to be unavailable: "
+                    "give the application more replicas, or " + Remedy.ALLOW_EVICTION.in(cluster) + ": "
                             + kubectl));
         }
         var lost = evicted.stream()

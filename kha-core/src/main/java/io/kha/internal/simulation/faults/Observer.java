@@ -18,6 +18,9 @@ public interface Observer {
     /** A host is about to run a program: for an operation, a wait or a read, or with nobody waiting for it any more. */
     default void runs(SimulatedHost host, List<String> argv) {}
 
+    /** These programs of a host are down, for a restart that takes time. */
+    default void restarting(SimulatedHost host, List<String> programs) {}
+
     /** A writer is about to get the host's lease. */
     default void leases(SimulatedHost host, String holder) {}
 

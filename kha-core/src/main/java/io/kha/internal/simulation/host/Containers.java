@@ -123,6 +123,9 @@ public final class Containers {
             FleetParts.of(host).programs.pull(spec.image());
             held(Engine.DOCKER).add(spec.image());
         }
+        if (boxes.containsKey(spec.name())) {
+            Restarts.of(host, List.of(program(spec)));
+        }
         remove(spec.name());
         changes.mark();
         boxes.put(spec.name(), new Box(spec, true));

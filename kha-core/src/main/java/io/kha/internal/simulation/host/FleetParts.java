@@ -38,6 +38,7 @@ public final class FleetParts {
     public final Faults faults = new Faults();
     public final Changes changes = new Changes();
     public final Traffic traffic = new Traffic();
+    public final Restarts restarts = new Restarts();
     public final CheapKeys keys = new CheapKeys();
     final ClientCertificates clients = new ClientCertificates(keys, clock);
     public final Map<String, SimulatedHost> named = new LinkedHashMap<>();

@@ -17,7 +17,7 @@ public final class Processes {
     public static List<Launch> of(SimulatedHost host, String program) {
         var all = new ArrayList<Launch>();
         var parts = HostParts.of(host);
-        if (parts.up && mayRun(host, program)) {
+        if (parts.up && mayRun(host, program) && !FleetParts.of(host).restarts.isDown(host, program)) {
             add(parts.units.processes(), program, all);
             add(parts.containers.launches().values(), program, all);
             if (!program.equals("kubelet")) {
@@ -53,7 +53,7 @@ public final class Processes {
         return !of(host, program).isEmpty();
     }
 
-    private static String name(Launch launch) {
+    static String name(Launch launch) {
         var program = launch.argv().get(0);
         return program.substring(program.lastIndexOf('/') + 1);
     }

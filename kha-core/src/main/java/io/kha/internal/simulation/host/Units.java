@@ -186,6 +186,10 @@ public final class Units {
 
     public void restart(String name, boolean wait) {
         requireUnmasked(name, definition(name), 5);
+        var process = running.get(name);
+        if (process != null) {
+            Restarts.of(host, List.of(Processes.name(process.launch())));
+        }
         halt(name);
         start(name, wait);
     }

@@ -13,6 +13,8 @@ import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Openssl;
+import io.kha.internal.simulation.host.Restarts;
+import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.kubeadm.KubeadmAddons;
 import io.kha.internal.simulation.kubeadm.KubeadmCertificates;
 import io.kha.internal.simulation.kubeadm.KubeadmFiles;
@@ -146,7 +148,25 @@ final class HostScripts implements Program {
                     "update" -> {} // simulated programs take all flags and fields, and have no updates
             default -> Defaults.unknown(argv);
         }
+        Restarts.of(host, restartedPods(host, argv.get(2), arguments));
         return Program.ok("");
+    }
+
+    /** The static pods that a script replaces. Not read from its header, so that a test can hold plans against this. */
+    private static List<String> restartedPods(SimulatedHost host, String script, List<String> arguments) {
+        List<String> pods =
+                switch (script) {
+                    case "upgrade", "restart-master", "leave-docker", "etcd-user" -> Restarts.BOTH;
+                    case "rotate-etcd" -> arguments.get(0).equals("issue-new") ? List.of() : Restarts.BOTH;
+                    case "etcd-flags", "etcd-patches" -> List.of(Restarts.ETCD);
+                    case "renew", "etcd-servers" -> List.of(Restarts.APISERVER);
+                    case "restart-pod", "set-control-plane", "rotate-control-plane" -> arguments;
+                    default -> List.of();
+                };
+        return pods.stream()
+                .filter(Restarts.BOTH::contains)
+                .filter(pod -> host.file(StaticPods.FOLDER + "/" + pod + ".yaml").exists())
+                .toList();
     }
 
     private static void awaitNode(SimulatedHost host) {
@@ -186,6 +206,7 @@ final class HostScripts implements Program {
         if (host.file(REBOOT).exists()) {
             host.delete(REBOOT);
             host.fleet().crash(host);
+            Restarts.of(host, Restarts.BOTH);
             host.fleet().boot(host);
             throw new PowerLost();
         }

@@ -1,0 +1,116 @@
+package io.kha.k8s;
+
+import io.kha.Addons;
+import io.kha.Endpoint;
+import io.kha.Hardening;
+import io.kha.Kubeadm;
+import io.kha.Manifests;
+import io.kha.Rotation;
+import io.kha.Secret;
+import io.kha.SnapshotTimer;
+import java.time.Duration;
+import java.util.Map;
+
+/** What kha is doing when the second event comes. The resource {@code crossing-steps.yaml} has the steps that each stands for. */
+enum CrossingOperation {
+    UPGRADE,
+    HOST_UPDATE,
+    CONTAINERD,
+    SETTINGS,
+    KUBELET_STATE,
+    ADDONS,
+    ETCD_FLAGS,
+    DEFRAGMENT,
+    ENCRYPTION,
+    HARDENING,
+    ENDPOINT,
+    REPLACE_MASTER,
+    REPLACE_WORKER,
+    REPAIR,
+    RENEW,
+    TRUST_BOTH,
+    ISSUE_NEW,
+    DISTRUST_OLD,
+    RESTORE,
+    UNDO_RESTORE,
+    RESET_HOST,
+    RESET_CLUSTER;
+
+    static final Secret KEY = Secret.of("A".repeat(43) + "=");
+    private static final Map<String, String> QUOTA = Map.of("quota-backend-bytes", "4294967296");
+
+    /** The layout in which it meets every event. A cluster with a proxy on every node keeps its endpoint. */
+    Layout home() {
+        return this == ENDPOINT ? Layout.STACKED : Layout.INIT;
+    }
+
+    CrossingCommand command() {
+        return switch (this) {
+            case TRUST_BOTH, ISSUE_NEW, DISTRUST_OLD -> CrossingCommand.rotate(Rotation.valueOf(name()));
+            case RENEW -> CrossingCommand.RENEW;
+            case RESTORE -> CrossingCommand.RESTORE;
+            case UNDO_RESTORE -> CrossingCommand.UNDO;
+            case RESET_HOST -> CrossingCommand.reset(CrossingSite.named("w1"));
+            case RESET_CLUSTER -> CrossingCommand.RESET;
+            default -> CrossingCommand.APPLY;
+        };
+    }
+
+    /** Gives the command its work. */
+    void prepare(CrossingSite site) {
+        switch (this) {
+            case UPGRADE -> site.definition = site.layout.upgraded(site.definition, CrossingSite.PROGRAMS, 1);
+            case HOST_UPDATE -> {
+                site.definition.hosts().forEach(host -> site.fleet.host(host.name()).write("/run/reboot-required", ""));
+                site.edit(c -> c.maintenance(m -> m.hostUpdate("february")));
+            }
+            case CONTAINERD -> site.edit(c -> c.downloads(d -> d.version("containerd", "2.3.90")));
+            case ADDONS -> {
+                site.edit(c -> c.addons(addon("old")));
+                site.run(command());
+                site.former = site.definition;
+                site.edit(c -> c.addons(addon("new")));
+            }
+            case SETTINGS ->
+                site.edit(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("v", "2"))
+                                .kubelet(Map.of("maxPods", 50))
+                                .kubeProxy(Map.of("mode", "ipvs")))
+                        .maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(12)))));
+            case KUBELET_STATE ->
+                site.edit(c ->
+                        c.kubeadm(k -> k.kubelet(Map.of("cpuManagerPolicy", "static", "reservedSystemCPUs", "0"))));
+            case ETCD_FLAGS -> site.edit(c -> c.etcd(site.definition.etcd().extraArgs(QUOTA)));
+            case DEFRAGMENT -> Internals.fillEtcd(site.fleet, 400L << 20, 100L << 20, false);
+            case ENCRYPTION -> site.edit(c -> c.kubeadm(k -> k.encryptionKeys(KEY)));
+            case HARDENING -> {
+                ENCRYPTION.finish(site);
+                site.edit(c -> c.hardening(Hardening.cis()));
+            }
+            case ENDPOINT -> site.edit(c -> c.endpoint(Endpoint.vip("10.0.0.81")));
+            case REPLACE_MASTER -> {
+                site.addMaster();
+                site.leave(CrossingSite.named("m1"));
+            }
+            case REPLACE_WORKER -> {
+                site.addWorker();
+                site.leave(CrossingSite.named("w1"));
+            }
+            case REPAIR -> site.repair(CrossingSite.named("w1"));
+            case RENEW -> site.fleet.advance(Duration.ofDays(350));
+            case ISSUE_NEW -> TRUST_BOTH.finish(site);
+            case DISTRUST_OLD -> ISSUE_NEW.finish(site);
+            case UNDO_RESTORE -> RESTORE.finish(site);
+            case TRUST_BOTH, RESTORE, RESET_HOST, RESET_CLUSTER -> {}
+        }
+    }
+
+    private static Addons addon(String name) {
+        return Addons.of(Manifests.of(name, CrossingSite.WEB.replace("web", name)));
+    }
+
+    private void finish(CrossingSite site) {
+        prepare(site);
+        site.run(command());
+        site.former = site.definition;
+    }
+}

@@ -1,0 +1,238 @@
+package io.kha.k8s;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Wording;
+import io.kha.fixtures.Fleets;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.util.Lists;
+import io.kha.testing.SimulatedFleet;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A simulated cluster in an incident: its hosts, its definition, and what its operator can and cannot change. */
+final class CrossingSite {
+
+    static final List<Host> HOSTS = Stream.of("m1 m2 m3 m4 m5 m6 w1 w2 w3 w4".split(" "))
+            .map(name -> Host.of(name, name.replace("m", "10.0.0.1").replace("w", "10.0.0.2")))
+            .toList();
+    static final Path PROGRAMS = Path.of("target", "crossing-programs").toAbsolutePath();
+
+    private static final String ORDERS = "/api/v1/namespaces/default/configmaps";
+    private static final String PDBS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets";
+    static final String WEB = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web}
+            spec:
+              replicas: 2
+              selector: {matchLabels: {app: web}}
+              template:
+                metadata: {labels: {app: web}}
+                spec: {containers: [{name: web, image: web}]}
+            """;
+    private static final Map<Layout, CrossingSite> BUILT = new ConcurrentHashMap<>();
+
+    final Layout layout;
+    final SimulatedFleet fleet;
+    Cluster definition;
+
+    /** The definition before the operation's edit. */
+    Cluster former;
+
+    /** The newest backup. */
+    byte[] backup = {};
+
+    /** The definition of its time. */
+    Cluster backedUp;
+
+    /** The hosts that never come back. */
+    final Set<Host> lost = new HashSet<>();
+
+    /** The hosts that commands leave out. */
+    final Set<Host> absent = new LinkedHashSet<>();
+
+    private final Set<Host> used = new HashSet<>();
+    boolean blocksDrains;
+
+    private CrossingSite(Layout layout, SimulatedFleet fleet, Cluster definition) {
+        this.layout = layout;
+        this.fleet = fleet;
+        this.definition = definition;
+        this.former = definition;
+        this.backedUp = definition;
+        used.addAll(definition.hosts());
+    }
+
+    /** A healthy cluster with an application, a backup, and data that is newer than the backup. */
+    static CrossingSite running(Layout layout) {
+        return BUILT.computeIfAbsent(layout, CrossingSite::build).copy();
+    }
+
+    private static CrossingSite build(Layout layout) {
+        var builders = new ArrayList<Cluster.Builder>();
+        layout.cluster(PROGRAMS).with(c -> builders.add(c.masters(named("m1 m2 m3")).workers(named("w1 w2"))));
+        var cluster = builders.get(0).build(Wording.COMMAND);
+        var site = new CrossingSite(layout, SimulatedFleet.of(HOSTS), cluster);
+        site.run(CrossingCommand.APPLY);
+        site.create("/apis/apps/v1/namespaces/default/deployments", WEB);
+        try (var kha = Built.kha(site.fleet)) {
+            site.backUp(to -> kha.backup(cluster, to));
+        }
+        site.fleet.advance(Duration.ofDays(1));
+        site.create(ORDERS, "metadata: {name: orders}");
+        site.fleet.forget();
+        FleetParts.of(site.fleet).restarts.time = Duration.ofSeconds(20);
+        return site;
+    }
+
+    CrossingSite copy() {
+        var copy = new CrossingSite(layout, Fleets.copy(fleet), definition);
+        copy.former = former;
+        copy.backup = backup;
+        copy.backedUp = backedUp;
+        copy.lost.addAll(lost);
+        copy.absent.addAll(absent);
+        copy.used.addAll(used);
+        copy.blocksDrains = blocksDrains;
+        return copy;
+    }
+
+    /** Runs a command that has to work. */
+    void run(CrossingCommand command) {
+        try (var kha = Built.kha(fleet)) {
+            kha.apply(command.plan().apply(kha, this)).orThrow();
+        }
+    }
+
+    void backUp(Consumer<Backup> write) {
+        var bytes = new ByteArrayOutputStream();
+        write.accept(Backup.to(bytes));
+        backup = bytes.toByteArray();
+        backedUp = definition;
+    }
+
+    void edit(Consumer<Cluster.Builder> change) {
+        definition = definition.with(change);
+    }
+
+    static Host host(String name) {
+        return named(name).get(0);
+    }
+
+    /** The hosts whose names or addresses are in a text. */
+    static List<Host> named(String text) {
+        var words = List.of(text.split("[^\\w.]+|\\.(?!\\d)"));
+        return HOSTS.stream()
+                .filter(host -> words.contains(host.name()) || words.contains(host.address()))
+                .toList();
+    }
+
+    static String[] names(Collection<Host> hosts) {
+        return hosts.stream().map(Host::name).toArray(String[]::new);
+    }
+
+    static List<Host> without(List<Host> hosts, Collection<Host> others) {
+        return hosts.stream().filter(host -> !others.contains(host)).toList();
+    }
+
+    void addMaster() {
+        edit(c -> c.masters(Lists.concat(definition.masters(), spare("m"))));
+    }
+
+    void addWorker() {
+        edit(c -> c.workers(Lists.concat(definition.workers(), spare("w"))));
+    }
+
+    private List<Host> spare(String role) {
+        var spare = without(HOSTS, used).stream()
+                .filter(host -> host.name().startsWith(role))
+                .findFirst()
+                .orElseThrow();
+        used.add(spare);
+        return List.of(spare);
+    }
+
+    /** Takes hosts out of every list of the definition. */
+    void forget(Collection<Host> hosts) {
+        absent.removeAll(hosts);
+        edit(c -> c.masters(without(definition.masters(), hosts))
+                .workers(without(definition.workers(), hosts))
+                .leaving(without(definition.leaving(), hosts))
+                .outForRepair(names(without(definition.outForRepair(), hosts))));
+    }
+
+    void leave(Collection<Host> hosts) {
+        forget(hosts);
+        edit(c -> c.leaving(Lists.concat(definition.leaving(), List.copyOf(hosts))));
+    }
+
+    void repair(List<Host> hosts) {
+        edit(c -> c.outForRepair(names(Lists.concat(without(definition.outForRepair(), hosts), hosts))));
+    }
+
+    void endRepair(List<Host> hosts) {
+        switchOn(hosts);
+        edit(c -> c.outForRepair(names(without(definition.outForRepair(), hosts))));
+    }
+
+    void switchOff(Host host) {
+        fleet.crash(fleet.host(host.name()));
+        fleet.advance(Duration.ofMinutes(1));
+    }
+
+    void switchOn(List<Host> hosts) {
+        without(hosts, lost).forEach(host -> fleet.boot(fleet.host(host.name())));
+        absent.removeAll(hosts);
+    }
+
+    void lose(Host host) {
+        switchOff(host);
+        lost.add(host);
+    }
+
+    boolean isOn(Host host) {
+        return fleet.host(host.name()).reachable();
+    }
+
+    boolean serves() {
+        return !ApiServers.in(fleet).all().isEmpty();
+    }
+
+    /** Whether the API has what was written after the first backup. */
+    boolean hasNewestData() {
+        return fleet.ask("GET", ORDERS + "/orders", "", "").found();
+    }
+
+    /** The application's owner keeps its PDB as {@link #blocksDrains} says, whenever the API answers. */
+    void syncPdb() {
+        if (!serves() || fleet.ask("GET", PDBS + "/web", "", "").found() == blocksDrains) {
+            return;
+        }
+        if (blocksDrains) {
+            create(PDBS, "{metadata: {name: web}, spec: {maxUnavailable: 0, selector: {matchLabels: {app: web}}}}");
+        } else {
+            fleet.ask("DELETE", PDBS + "/web", "", "");
+        }
+    }
+
+    private void create(String path, String object) {
+        var answer = fleet.ask("POST", path, "application/json", object);
+        if (answer.status() != 201) {
+            throw new IllegalStateException(path + ": " + answer.body());
+        }
+    }
+}

@@ -1,0 +1,34 @@
+# Every maintenance step and disruptive step of the standard recipe, for CrossingTest.
+# Under a CrossingOperation: its plan must have these steps.
+upgrade: [snapshot/upgrade, upgrade/images, upgrade/control-plane, upgrade/addons, upgrade/kubelet, drains/paced, drains/ended]
+host-update: [upgrade/host]
+containerd: [upgrade/containerd]
+settings: [settings/control-plane, settings/kubelet, settings/addons, timer/set, timer/tried]
+kubelet-state: [settings/kubelet-state]
+addons: [addons/fields-noted, addons/objects-removed]
+etcd-flags: [stacked/flags, stacked/flags-stored]
+defragment: [etcd/shrunk]
+encryption: [encryption/first, encryption/rewritten, encryption/ended]
+hardening: [hardening/stacked, kubelet/certificate, settings/kubelet-certificate]
+endpoint: [settings/endpoint, settings/former-vip]
+replace-master: [host/identity, images/pulled, etcd/guarded, kubeadm/join-stacked, stacked/healthy, stacked/identity, leaving/etcd]
+replace-worker: [leaving/drained, leaving/paced, leaving/nodes, leaving/reset]
+repair: [repair/drained]
+renew: [kubeadm/renewed]
+
+not stopped, as they only check or wait:
+  [addons/before-nodes, addons/installed, etcd/data, etcd/quorum, etcd/whole, kubelet/reports, leaving/checked, maintenance/allowed,
+   nodes/listed, settings/kubelets-known, snapshot/upgrade-awaited, stacked/kind, stacked/next-etcd, upgrade/addons-spared,
+   upgrade/kubelet-flags]
+not stopped, as they answer an event:
+  [etcd/defragmented, etcd/writable, hardening/undone, kubeadm/expired, kubelet/certificate-read, kubelet/expired, kubelet/registered,
+   node/files, nodes/roles, repair/ended, settings/address, settings/dropped-files, settings/noted, settings/recovered,
+   rotation/joined, rotation/keys, stacked/dead-members, upgrade/dead-nodes]
+not stopped on the layout of init, which lacks them:
+  [adopt/kube-proxy, adopt/node, binaries/control-plane-set, binaries/expired, binaries/flanneld-set, binaries/node-set, etcd/configured,
+   etcd/identity, etcd/joined, etcd/unit, existing-etcd/files, hardening/modes-released, kubeadm/etcd-servers,
+   kubeadm/etcd-servers-stored, leaving/routes, leaving/vip, runtime/docker-proxy, upgrade/runtime]
+not stopped, as no operation has their settings:
+  [addons/pod-security, charts/failed, charts/helm, charts/helm-removed, charts/objects-moved, charts/removed, charts/rendered,
+   charts/spared, dns/settings, encryption/keys, host/originals, host/proxy, leaving/firewall, nodes/marks, pki/linked, runtime/access,
+   runtime/access-changed, runtime/settings, runtime/settings-used]
