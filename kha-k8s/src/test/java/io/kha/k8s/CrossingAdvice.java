@@ -1,5 +1,6 @@
 package io.kha.k8s;
 
+import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Problem;
@@ -32,6 +33,7 @@ record CrossingAdvice(Remedy remedy, String argument, List<Host> hosts) {
             Remedy.OUT_FOR_REPAIR,
             Remedy.LEAVING,
             Remedy.FORGET,
+            Remedy.SET_ENDPOINT,
             Remedy.SET_VERSION,
             Remedy.PLAN_ABSENT,
             Remedy.PLAN_WITHOUT,
@@ -135,6 +137,7 @@ record CrossingAdvice(Remedy remedy, String argument, List<Host> hosts) {
             case OUT_FOR_REPAIR -> site.repair(hosts);
             case LEAVING -> site.leave(hosts);
             case FORGET -> site.forget(hosts);
+            case SET_ENDPOINT -> site.edit(c -> c.endpoint(Endpoint.vip(argument.split(":")[0])));
             case SET_VERSION -> site.edit(c -> c.kubernetes(argument));
             case PLAN_ABSENT, PLAN_WITHOUT, RENEW_WITHOUT, RESET_WITHOUT ->
                 hosts.stream().filter(site.definition.hosts()::contains).forEach(site.absent::add);

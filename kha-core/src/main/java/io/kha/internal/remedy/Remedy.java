@@ -74,6 +74,7 @@ public enum Remedy {
     ADD_MASTER("add a master", "add a master"),
     FORGET("delete %s from the definition", "delete %s from the definition"),
     END_REPAIR("remove %s from .outForRepair(..)", "remove %s from `outForRepair`"),
+    SET_ENDPOINT("with the endpoint %s", "with the endpoint %s"),
     SET_VERSION(".kubernetes(\"%s\")", "`kubernetes: %s`"),
 
     // Logins

@@ -40,7 +40,8 @@ public final class SurvivingMembers {
     }
 
     /** What to do about members that are away. They can only leave an etcd that exists and has a quorum. */
-    public static String wayBack(Fleet fleet) {
+    public static String wayBack(Fleet planned) {
+        var fleet = PlannedFleet.advisory(planned); // a plan expects etcd to be healthy after its waits
         var members = fleet.cluster().etcdMembers();
         if (ControlPlane.existingCluster(fleet).isEmpty()) {
             return Repairs.backOrForgotten(members, fleet);
@@ -84,7 +85,7 @@ public final class SurvivingMembers {
                 .map(has -> ", with " + Remedy.SET_VERSION.in(cluster, has));
         var endpoint = running.map(RunningSettings::endpoint)
                 .filter(has -> !has.equals(cluster.endpoint().hostPort()))
-                .map(has -> ", with the endpoint " + has);
+                .map(has -> ", " + Remedy.SET_ENDPOINT.in(cluster, has));
         var edits = version.orElse("") + endpoint.orElse("");
         return edits.isEmpty() ? "" : ", " + Remedy.AS_IN_BACKUP.in(cluster) + edits;
     }
