@@ -289,7 +289,8 @@ public record StaticPods(Cluster cluster) implements Components {
                 .awaiting(Awaiting.KUBEADM.toTheEnd())
                 .with(argv);
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
-            script = script.defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)));
+            script = script.defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)))
+                    .using(cluster.masters().size() > 1 ? "other_masters=yes\n" : "");
         }
         var run = Advice.IGNORE_PREFLIGHT.on(script.detached(KubeadmTimeouts.limit(cluster, 4), makes));
         return document.map(

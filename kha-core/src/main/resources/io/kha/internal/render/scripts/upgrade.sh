@@ -21,12 +21,22 @@ upgrade() {
 }
 # follow APISERVER: passes kubeadm's output on. Watches would keep the former apiserver, and the new one from starting, for half a minute.
 follow() {
-  local line
+  local line old=$1
   while IFS= read -r line || [ -n "$line" ]; do
     printf '%s\n' "$line"
-    [[ -z $1 || $line != *'new manifest to "/etc/kubernetes/manifests/kube-apiserver.yaml"'* ]] || ended "$1" 12
+    case $line in
+      *'Preparing for "etcd" upgrade'*) [ -z "${other_masters:-}" ] || end_etcd ;;
+      *'Preparing for "kube-apiserver" upgrade'*) old=$(process kube-apiserver) || old='' ;;
+      *'new manifest to "/etc/kubernetes/manifests/kube-apiserver.yaml"'*) [ -z "$old" ] || ended "$old" 12 ;;
+    esac
   done
 }
+# The apiserver uses only this member, so it ends first, and its clients go to other masters. Otherwise their requests would hang,
+# and so would the kubelet's before it starts the new etcd. Meanwhile kubeadm waits for the kubelet.
+end_etcd() (
+  trap "within 60 'the kubelet does not start' systemctl start kubelet" EXIT
+  systemctl stop kubelet && end kube-apiserver && end etcd
+)
 # kubeadm names a flag of its own, which the user cannot pass.
 advice() {
   local checks
