@@ -66,26 +66,14 @@ import io.kha.internal.recipe.foreign.CertificatesLinked;
 import io.kha.internal.recipe.foreign.EtcdDataOurs;
 import io.kha.internal.recipe.foreign.EtcdFilesPlaced;
 import io.kha.internal.recipe.hardening.HardeningUndone;
-import io.kha.internal.recipe.hardening.HostHardened;
-import io.kha.internal.recipe.hardening.ModesReleased;
 import io.kha.internal.recipe.hardening.StackedUserSet;
-import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.HostAddress;
 import io.kha.internal.recipe.host.HostClaim;
 import io.kha.internal.recipe.host.HostFacts;
 import io.kha.internal.recipe.host.HostFilesPlaced;
-import io.kha.internal.recipe.host.HostNames;
-import io.kha.internal.recipe.host.HostPackages;
-import io.kha.internal.recipe.host.KernelModules;
-import io.kha.internal.recipe.host.KernelSettings;
-import io.kha.internal.recipe.host.NetworkManager;
-import io.kha.internal.recipe.host.NewHostUpdated;
 import io.kha.internal.recipe.host.OriginalsKept;
 import io.kha.internal.recipe.host.ProxyPlaced;
 import io.kha.internal.recipe.host.RepositoriesPlaced;
-import io.kha.internal.recipe.host.Selinux;
-import io.kha.internal.recipe.host.Swap;
-import io.kha.internal.recipe.host.TimeKept;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.HostIdentity;
@@ -128,14 +116,6 @@ import io.kha.internal.recipe.removal.NodesDeleted;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.rotation.RotationJoined;
 import io.kha.internal.recipe.rotation.RotationKeysCopied;
-import io.kha.internal.recipe.runtime.ContainerdNeed;
-import io.kha.internal.recipe.runtime.ContainerdPlaced;
-import io.kha.internal.recipe.runtime.ContainerdRestarted;
-import io.kha.internal.recipe.runtime.ContainerdSet;
-import io.kha.internal.recipe.runtime.DockerIpc;
-import io.kha.internal.recipe.runtime.ImageMirrors;
-import io.kha.internal.recipe.runtime.MirrorsUsed;
-import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.settings.AddonsSet;
 import io.kha.internal.recipe.settings.ControlPlaneSet;
 import io.kha.internal.recipe.settings.DroppedFilesRemoved;
@@ -151,11 +131,6 @@ import io.kha.internal.recipe.settings.SettingsNoted;
 import io.kha.internal.recipe.settings.SettingsRecovered;
 import io.kha.internal.recipe.settings.StackedFlagsSet;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.recipe.system.SystemModules;
-import io.kha.internal.recipe.system.SystemPackages;
-import io.kha.internal.recipe.system.SystemPorts;
-import io.kha.internal.recipe.system.SystemServices;
-import io.kha.internal.recipe.system.SystemSysctl;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.AddonsUpgraded;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
@@ -163,7 +138,6 @@ import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.recipe.upgrade.KubeletAsked;
 import io.kha.internal.recipe.upgrade.RepairDrained;
 import io.kha.internal.recipe.upgrade.RepairEnded;
-import io.kha.internal.recipe.upgrade.RuntimeAccessSet;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
@@ -234,7 +208,7 @@ public final class StandardRecipe {
         var adopted = adoption();
         var checked = checks(adopted);
         var flagsKnown = identityAndSources(checked);
-        hostsAndRuntime(flagsKnown);
+        HostRecipe.add(steps, flagsKnown);
         var keys = keys();
         var images = kubeletsAndImages(keys);
         var etcd = etcd();
@@ -298,35 +272,6 @@ public final class StandardRecipe {
         return Done.all(Stream.of(UnitProgram.values())
                 .map(program -> steps.on(program::hosts, new FlagsKnown(program)).after(programs))
                 .toArray(Done[]::new));
-    }
-
-    private void hostsAndRuntime(Done flagsKnown) {
-        steps.on(HOSTS, new NewHostUpdated()).after(flagsKnown);
-        steps.on(NODES, new KernelModules());
-        steps.on(NODES, new KernelSettings());
-        steps.on(NODES, new Swap());
-        steps.on(HOSTS, new HostNames());
-        steps.on(HOSTS, new HostPackages());
-        steps.on(SystemPackages::hosts, new SystemPackages());
-        steps.on(HOSTS, new SystemModules());
-        steps.on(HOSTS, new SystemSysctl());
-        steps.on(SystemServices::hosts, new SystemServices());
-        steps.on(HostHardened::hosts, new HostHardened());
-        steps.on(BINARIES_NODES, new ModesReleased());
-        steps.on(HOSTS, new TimeKept());
-        steps.on(HOSTS, new Selinux());
-        steps.on(Where::withLeaving, new Firewall());
-        steps.on(HOSTS, new SystemPorts());
-        steps.on(NODES, new NetworkManager());
-        steps.on(Where::runtimes, new ImageMirrors());
-        steps.on(DockerIpc::nodes, new DockerIpc());
-        steps.on(ContainerdNeed::hosts, new ContainerdPlaced());
-        steps.on(ContainerdSet::hosts, new ContainerdSet());
-        steps.on(Where::runtimes, new RuntimeReady());
-        steps.oneAtATime(ContainerdSet::hosts, new ContainerdRestarted());
-        steps.oneAtATime(MirrorsUsed::hosts, new MirrorsUsed());
-        steps.on(Where::runtimes, new RuntimeAccessSet(false));
-        steps.oneAtATime(Where::runtimes, new RuntimeAccessSet(true));
     }
 
     /** The keys of service accounts come before the authorities, for which etcd waits: if etcd exists, every master has them. */

@@ -6,9 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A unit file with its drop-ins, as systemd reads them. Immutable. */
 public final class UnitFile {
+    private static final List<String> FOLDERS = List.of(
+            Units.ETC,
+            "/run/systemd/system/",
+            "/usr/local/lib/systemd/system/",
+            "/usr/lib/systemd/system/",
+            "/lib/systemd/system/");
     private static final Pattern WORD = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|(\\S+)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_][A-Za-z0-9_]*)}?");
     private final List<Map.Entry<String, String>> settings = new ArrayList<>();
@@ -111,5 +118,29 @@ public final class UnitFile {
                 .filter(command -> command.startsWith("/bin/rm -f "))
                 .flatMap(command -> words(command).stream().skip(2))
                 .toList();
+    }
+
+    /** Where systemd finds a unit; empty if nowhere. */
+    static String path(String name, Files files) {
+        return FOLDERS.stream()
+                .map(f -> f + name)
+                .filter(files::isFile)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** With its drop-ins. */
+    static @Nullable String read(String name, Files files) {
+        var path = path(name, files);
+        if (path.isEmpty()) {
+            return null;
+        }
+        var text = new StringBuilder(files.text(path));
+        for (var folder : FOLDERS) {
+            files.below(folder + name + ".d").stream()
+                    .filter(p -> p.endsWith(".conf"))
+                    .forEach(p -> text.append('\n').append(files.text(p)));
+        }
+        return text.toString();
     }
 }

@@ -21,13 +21,7 @@ import org.jspecify.annotations.Nullable;
  * it runs. Guarded by the fleet's lock.
  */
 public final class Units {
-    private static final String ETC = "/etc/systemd/system/";
-    private static final List<String> FOLDERS = List.of(
-            ETC,
-            "/run/systemd/system/",
-            "/usr/local/lib/systemd/system/",
-            "/usr/lib/systemd/system/",
-            "/lib/systemd/system/");
+    static final String ETC = "/etc/systemd/system/";
 
     private record Started(Launch launch, Daemon daemon, String digest, boolean announces) {}
 
@@ -126,7 +120,7 @@ public final class Units {
     public void enable(String name) {
         var text = requireUnmasked(name, definition(name), 1);
         for (var target : new UnitFile(text).targets()) {
-            files.link(ETC + target + ".wants/" + name, where(name));
+            files.link(ETC + target + ".wants/" + name, UnitFile.path(name, files));
         }
         reload();
     }
@@ -333,20 +327,13 @@ public final class Units {
         return text;
     }
 
-    private String where(String name) {
-        return FOLDERS.stream()
-                .map(f -> f + name)
-                .filter(files::isFile)
-                .findFirst()
-                .orElse("");
-    }
 
     /** The unit file and its drop-ins; null when there is no unit file. */
     @Nullable
     public String definition(String name) {
         refresh();
         return definitions
-                .computeIfAbsent(name, n -> Optional.ofNullable(look(n)))
+                .computeIfAbsent(name, n -> Optional.ofNullable(UnitFile.read(n, files)))
                 .orElse(null);
     }
 
@@ -359,17 +346,4 @@ public final class Units {
         }
     }
 
-    private @Nullable String look(String name) {
-        var path = where(name);
-        if (path.isEmpty()) {
-            return null;
-        }
-        var text = new StringBuilder(files.text(path));
-        for (var folder : FOLDERS) {
-            files.below(folder + name + ".d").stream()
-                    .filter(p -> p.endsWith(".conf"))
-                    .forEach(p -> text.append('\n').append(files.text(p)));
-        }
-        return text.toString();
-    }
 }
