@@ -260,7 +260,8 @@ public final class ClusterStatus {
 
         /** Adds {@link UnfinishedWork}. */
         public Builder unfinished(String kind, List<String> hosts, String what, String remedy) {
-            unfinished.add(new UnfinishedWork(shown(kind), hosts.stream().map(this::hostName).toList(), shown(what), shown(remedy)));
+            unfinished.add(new UnfinishedWork(
+                    shown(kind), hosts.stream().map(this::hostName).toList(), shown(what), shown(remedy)));
             return this;
         }
 

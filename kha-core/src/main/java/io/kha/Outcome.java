@@ -56,12 +56,16 @@ public sealed interface Outcome {
             return remaining.problems().stream()
                     .filter(problem -> problem.where().equals(WINDOW))
                     .findFirst()
-                    .or(() -> remaining.postponed().stream().filter(any -> remaining.isEmpty()).findFirst());
+                    .or(() -> remaining.postponed().stream()
+                            .filter(any -> remaining.isEmpty())
+                            .findFirst());
         }
 
         @Override
         public String toString() {
-            var rest = remaining.isEmpty() && !remaining.postponed().isEmpty() ? "the rest is postponed" : remain(remaining);
+            var rest = remaining.isEmpty() && !remaining.postponed().isEmpty()
+                    ? "the rest is postponed"
+                    : remain(remaining);
             var counts = " after " + Plan.counted(changes, "change") + ", " + rest;
             return reason().map(why -> "stopped" + counts + ": " + why.what() + "\n  what to do: " + why.remedy())
                     .orElse("cancelled" + counts);

@@ -402,7 +402,8 @@ public final class Plan {
 
     private static String listed(List<Problem> problems) {
         return Problem.merged(problems).stream()
-                .map(p -> (p.severity() == Problem.Severity.ERROR ? "! error: " : postpones(p) ? "! " : "! warning: ") + p + "\n")
+                .map(p -> (p.severity() == Problem.Severity.ERROR ? "! error: " : postpones(p) ? "! " : "! warning: ")
+                        + p + "\n")
                 .collect(Collectors.joining());
     }
 

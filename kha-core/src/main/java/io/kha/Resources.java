@@ -105,7 +105,12 @@ final class Resources implements AutoCloseable {
         Job job;
         try {
             job = ClusterJob.of(
-                    plan, recipe, () -> inventories.fetched(plan.cluster(), progress, cancellation), () -> inventories.read(plan.cluster()), absent, restores);
+                    plan,
+                    recipe,
+                    () -> inventories.fetched(plan.cluster(), progress, cancellation),
+                    () -> inventories.read(plan.cluster()),
+                    absent,
+                    restores);
         } catch (KhaException e) {
             if (cancellation.isCancelled()) { // during a download
                 return new Outcome.Cancelled(0, plan);
@@ -142,7 +147,8 @@ final class Resources implements AutoCloseable {
                 .filter(host -> Known.orElse(() -> Ownership.isOurs(host, fleet), true))
                 .map(Host::name)
                 .toList();
-        return engine.plan(resolved, ClusterJob.renew(leaving, inventories.read(resolved), HostNames.of(resolved, absent)));
+        return engine.plan(
+                resolved, ClusterJob.renew(leaving, inventories.read(resolved), HostNames.of(resolved, absent)));
     }
 
     /** The job that applies a definition. */

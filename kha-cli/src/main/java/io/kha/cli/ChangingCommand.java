@@ -177,7 +177,9 @@ abstract class ChangingCommand extends ClusterCommand {
                                 "changes",
                                 earlierChanges + cancelled.changes(),
                                 "problems",
-                                Stream.concat(Stream.of(why), cancelled.remaining().postponed().stream()).distinct().toList()))
+                                Stream.concat(Stream.of(why), cancelled.remaining().postponed().stream())
+                                        .distinct()
+                                        .toList()))
                         .orElse(Map.of("outcome", "cancelled", "changes", earlierChanges + cancelled.changes())));
     }
 }

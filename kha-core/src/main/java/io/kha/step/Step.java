@@ -40,6 +40,8 @@ public interface Step {
                 "the step cannot be planned: " + unknown.getMessage(),
                 unknown.why() == UnknownRead.Why.UNSETTLED
                         ? "apply the definition's other changes first, then plan again"
-                        : (fleet.cluster().outForRepair().contains(unknown.host()) ? Remedy.END_REPAIR : Remedy.REACH).in(fleet, "the host") + ", then plan again");
+                        : (fleet.cluster().outForRepair().contains(unknown.host()) ? Remedy.END_REPAIR : Remedy.REACH)
+                                        .in(fleet, "the host")
+                                + ", then plan again");
     }
 }

@@ -99,7 +99,9 @@ class CertificatesTest {
         assertEquals("ip-10-0-0-2", f.host());
         var end = now.plus(DAY.multipliedBy(29)).truncatedTo(java.time.temporal.ChronoUnit.SECONDS);
         assertEquals("the certificate in " + PKI + "apiserver.crt expires at " + end, f.what());
-        assertEquals("apply the plan of kha.renew(cluster); kha renews the certificate when less than 30 days are left", f.remedy());
+        assertEquals(
+                "apply the plan of kha.renew(cluster); kha renews the certificate when less than 30 days are left",
+                f.remedy());
     }
 
     @Test
@@ -137,7 +139,8 @@ class CertificatesTest {
         assertTrue(remedies.get("ip-10-0-0-1").contains("kha.rotate"), remedies::toString);
         for (var host : List.of("ip-10-0-0-2", "ip-10-0-0-3")) {
             assertEquals(
-                    "apply the plan of kha.renew(cluster); kha renews the certificate when less than 30 days are left", remedies.get(host));
+                    "apply the plan of kha.renew(cluster); kha renews the certificate when less than 30 days are left",
+                    remedies.get(host));
         }
     }
 

@@ -93,7 +93,9 @@ final class SampleOperations {
         sample.runningCluster();
         sample.changedNetwork();
         sample.drill();
-        RenewalRecipe.of(List.of()).placements().forEach(it -> sample.steps.put(it.step().id(), it.step().title()));
+        RenewalRecipe.of(List.of())
+                .placements()
+                .forEach(it -> sample.steps.put(it.step().id(), it.step().title()));
         return sample;
     }
 

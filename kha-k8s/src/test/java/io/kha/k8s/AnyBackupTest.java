@@ -42,7 +42,8 @@ class AnyBackupTest {
     private static final String OLD = "1.33.4";
     private static final String NEW = "1.34.3";
 
-    private Cluster cluster = InitLayout.WRITTEN.with(c -> c.kubernetes(OLD).masters(hosts("m1 m2 m3")).workers(hosts("w1")));
+    private Cluster cluster = InitLayout.WRITTEN.with(
+            c -> c.kubernetes(OLD).masters(hosts("m1 m2 m3")).workers(hosts("w1")));
     private SimulatedFleet fleet;
     private Kha kha;
 
@@ -69,7 +70,10 @@ class AnyBackupTest {
     private Backup backUp() {
         var backup = Backup.at(folder.resolve("backup"));
         kha.backup(cluster, backup);
-        assertEquals(201, fleet.ask("POST", MAPS, "application/json", "{metadata: {name: later}}").status());
+        assertEquals(
+                201,
+                fleet.ask("POST", MAPS, "application/json", "{metadata: {name: later}}")
+                        .status());
         fleet.advance(Duration.ofSeconds(1));
         return backup;
     }
@@ -90,7 +94,9 @@ class AnyBackupTest {
 
     private void stopAt(String host, String words, Plan plan) {
         fleet.failAlways(
-                point -> point.host().equals(host) && point.op() != null && point.op().describe().contains(words),
+                point -> point.host().equals(host)
+                        && point.op() != null
+                        && point.op().describe().contains(words),
                 Fault.exit(1, "stopped here"));
         says(kha.apply(plan), "stopped here");
         fleet.clearFailures();
@@ -117,17 +123,25 @@ class AnyBackupTest {
         kha.apply(plan).orThrow();
         assertEquals(
                 List.of(),
-                fleet.log().stream().map(Object::toString).filter(Pattern.compile("script (drain|update|upgrade)").asPredicate()).toList());
+                fleet.log().stream()
+                        .map(Object::toString)
+                        .filter(Pattern.compile("script (drain|update|upgrade)").asPredicate())
+                        .toList());
     }
 
     private void isAsDefined(boolean hasLaterObject) {
         assertEquals(hasLaterObject, fleet.ask("GET", MAPS + "/later", "", "").found());
         var again = kha.plan(cluster);
-        assertTrue(again.errors().isEmpty() && again.steps().stream().allMatch(step -> step.id().equals("dns/spread")), again::summary);
+        assertTrue(
+                again.errors().isEmpty()
+                        && again.steps().stream().allMatch(step -> step.id().equals("dns/spread")),
+                again::summary);
         // Simulated pods leave a node as soon as its kubelet stops, so both DNS pods may end on one.
         assertEquals(
                 List.of(),
-                kha.verify(cluster).findings().stream().filter(it -> !it.what().startsWith("all DNS pods")).toList());
+                kha.verify(cluster).findings().stream()
+                        .filter(it -> !it.what().startsWith("all DNS pods"))
+                        .toList());
     }
 
     @Test
@@ -148,7 +162,10 @@ class AnyBackupTest {
         assertEquals("kept", fleet.host("m1").text("/etc/kubernetes/cloud.conf"));
         says(fleet.host("m4").below("/var/lib/kha/restore-kept"), "/member/kha-identity");
 
-        var present = kha.snapshots(cluster).stream().filter(it -> it.name().contains("restore")).findFirst().orElseThrow();
+        var present = kha.snapshots(cluster).stream()
+                .filter(it -> it.name().contains("restore"))
+                .findFirst()
+                .orElseThrow();
         restores(kha.restore(define(c -> c.kubernetes(NEW)), present), "m1 m3 m4");
         assertTrue(fleet.ask("GET", MAPS + "/later", "", "").found());
     }
@@ -235,9 +252,9 @@ class AnyBackupTest {
         var snapshot = kha.snapshots(cluster).get(0);
         backUp();
         var ca = fleet.host("w1").text("/etc/kubernetes/pki/ca.crt");
-        Stream.of(Rotation.values())
-                .limit(stages)
-                .forEach(stage -> kha.apply(kha.rotate(cluster, stage, Rotation.Key.values())).orThrow());
+        Stream.of(Rotation.values()).limit(stages).forEach(stage -> kha.apply(
+                        kha.rotate(cluster, stage, Rotation.Key.values()))
+                .orThrow());
         stopAt("m1", "restore-prepare", kha.restore(cluster, snapshot));
         restores(kha.restore(cluster, snapshot), "");
         isAsDefined(false);
@@ -251,20 +268,27 @@ class AnyBackupTest {
         define(c -> {
             switch (layout) {
                 case "external" -> c.etcd(Etcd.external());
-                case "binaries" -> c.kubernetes("1.36.2").etcd(Etcd.external()).programs(Built.PROGRAMS).binaries(Binaries.units());
+                case "binaries" ->
+                    c.kubernetes("1.36.2")
+                            .etcd(Etcd.external())
+                            .programs(Built.PROGRAMS)
+                            .binaries(Binaries.units());
                 default -> c.hardening(Hardening.cis()).kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "=")));
             }
         });
         build();
         var backup = backUp();
-        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values())).orThrow();
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values()))
+                .orThrow();
         restores(kha.restore(cluster, backup), "m1 w1");
         isAsDefined(false);
     }
 
     @Test
     void anExternalEtcdGoesBackByAMinorVersion() {
-        define(c -> c.masters(hosts("m1")).etcd(Etcd.external(e -> e.members(hosts("m5")))).downloads(d -> d.version("etcd", "3.5.36")));
+        define(c -> c.masters(hosts("m1"))
+                .etcd(Etcd.external(e -> e.members(hosts("m5"))))
+                .downloads(d -> d.version("etcd", "3.5.36")));
         var then = cluster;
         build();
         var backup = backUp();

@@ -79,7 +79,8 @@ record CrossingAdvice(Remedy remedy, String argument, List<Host> hosts) {
         var remedy = KNOWN.get(group - 1);
         // A message that names no host means those that the plan reports as being away.
         var away = site.definition.hosts().stream()
-                .filter(host -> !site.isOn(host) || site.definition.outForRepair().contains(host))
+                .filter(host ->
+                        !site.isOn(host) || site.definition.outForRepair().contains(host))
                 .toList();
         var hosts = Stream.of(found.group(group), way, problem.remedy(), problem.where(), problem.what())
                 .map(CrossingSite::named)
@@ -117,7 +118,11 @@ record CrossingAdvice(Remedy remedy, String argument, List<Host> hosts) {
     int harm(CrossingSite site) {
         return switch (remedy) {
             case LEAVING, FORGET, RESET_HOST ->
-                hosts.stream().anyMatch(host -> !site.lost.contains(host) && site.definition.hosts().contains(host)) ? 1 : 0;
+                hosts.stream()
+                                .anyMatch(host -> !site.lost.contains(host)
+                                        && site.definition.hosts().contains(host))
+                        ? 1
+                        : 0;
             case RESTORE, UNDO_RESTORE -> 2;
             case RESET -> 3;
             default -> 0;
@@ -131,7 +136,8 @@ record CrossingAdvice(Remedy remedy, String argument, List<Host> hosts) {
             case ALLOW_EVICTION -> site.blocksDrains = false;
             case MAKE_ROOM -> site.addWorker(); // simulated pods never lack anything but a node
             case GIVE_KEYS -> site.edit(c -> c.kubeadm(k -> k.encryptionKeys(CrossingOperation.KEY)));
-            case AS_IN_BACKUP -> site.edit(c -> c.endpoint(site.backedUp.endpoint()).programs(site.backedUp.programs()));
+            case AS_IN_BACKUP ->
+                site.edit(c -> c.endpoint(site.backedUp.endpoint()).programs(site.backedUp.programs()));
             case ADD_MASTER -> site.addMaster();
             case END_REPAIR -> site.endRepair(hosts);
             case OUT_FOR_REPAIR -> site.repair(hosts);

@@ -61,7 +61,9 @@ enum CrossingOperation {
         switch (this) {
             case UPGRADE -> site.definition = site.layout.upgraded(site.definition, CrossingSite.PROGRAMS, 1);
             case HOST_UPDATE -> {
-                site.definition.hosts().forEach(host -> site.fleet.host(host.name()).write("/run/reboot-required", ""));
+                site.definition
+                        .hosts()
+                        .forEach(host -> site.fleet.host(host.name()).write("/run/reboot-required", ""));
                 site.edit(c -> c.maintenance(m -> m.hostUpdate("february")));
             }
             case CONTAINERD -> site.edit(c -> c.downloads(d -> d.version("containerd", "2.3.90")));

@@ -90,7 +90,9 @@ final class CrossingOperator {
         log.append(plan.summary());
         if (!plan.errors().isEmpty()) {
             // To be sent to a plan is to be sent to its errors.
-            assertTrue(task.advice().stream().allMatch(it -> it.remedy() == Remedy.PLAN), () -> "the remedy " + task + " is refused: " + plan.errors());
+            assertTrue(
+                    task.advice().stream().allMatch(it -> it.remedy() == Remedy.PLAN),
+                    () -> "the remedy " + task + " is refused: " + plan.errors());
             follow(plan.errors(), command);
             return false;
         }
@@ -105,8 +107,11 @@ final class CrossingOperator {
         }
         if (outcome instanceof Outcome.Failed failed) {
             var failure = failed.failure();
-            follow(List.of(Problem.error(failure.host(), failure.step() + ": " + failure.said(), failure.remedy())), command);
-        } else if (outcome instanceof Outcome.Cancelled && tasks.stream().allMatch(it -> it.advice().isEmpty())) {
+            follow(
+                    List.of(Problem.error(failure.host(), failure.step() + ": " + failure.said(), failure.remedy())),
+                    command);
+        } else if (outcome instanceof Outcome.Cancelled
+                && tasks.stream().allMatch(it -> it.advice().isEmpty())) {
             follow(plan.postponed(), command);
         }
         return false;
@@ -143,7 +148,8 @@ final class CrossingOperator {
     private void follow(List<Problem> problems, CrossingCommand again) {
         var advice = problems.stream()
                 .flatMap(problem -> choose(problem).stream())
-                .sorted(Comparator.comparing(way -> way.stream().anyMatch(it -> it.command().isPresent())))
+                .sorted(Comparator.comparing(
+                        way -> way.stream().anyMatch(it -> it.command().isPresent())))
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
@@ -166,7 +172,8 @@ final class CrossingOperator {
         // An apply ends every recovery anyway, and a restore or a reset takes the place of what it interrupts.
         var superseded = again.equals(CrossingCommand.APPLY)
                 || has(next, again)
-                || (again.isStage() && next.stream().anyMatch(task -> task.command().isStage()))
+                || (again.isStage()
+                        && next.stream().anyMatch(task -> task.command().isStage()))
                 || (!again.equals(CrossingCommand.RESTORE) && advice.stream().anyMatch(it -> it.harm(site) > 1));
         if (!pending.isEmpty() || !superseded) {
             next.add(new Task(pending, again));
@@ -237,10 +244,12 @@ final class CrossingOperator {
                 each(definition.masters(), host -> host + version),
                 each(servers, server -> server.host() + " " + server.version()),
                 "the apiservers");
-        assertEquals(definition.etcdMembers().size(), servers.get(0).etcd().members.size(), "etcd's members");
+        assertEquals(
+                definition.etcdMembers().size(), servers.get(0).etcd().members.size(), "etcd's members");
         assertTrue(
                 definition.kubeadm().encryptionKeys().isEmpty()
-                        || site.fleet.log().stream().anyMatch(it -> it.exit() == 0 && it.what().contains("rewrite-secrets")),
+                        || site.fleet.log().stream()
+                                .anyMatch(it -> it.exit() == 0 && it.what().contains("rewrite-secrets")),
                 "the Secrets were never encrypted");
     }
 

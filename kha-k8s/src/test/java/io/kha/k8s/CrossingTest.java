@@ -55,10 +55,8 @@ class CrossingTest {
     private static final int SAMPLE = 10;
 
     /** The operations in which the other layouts differ most. Each meets a fifth of the events there. */
-    private static final List<CrossingOperation> ELSEWHERE = List.of(
-            CrossingOperation.UPGRADE,
-            CrossingOperation.ETCD_FLAGS,
-            CrossingOperation.REPLACE_MASTER);
+    private static final List<CrossingOperation> ELSEWHERE =
+            List.of(CrossingOperation.UPGRADE, CrossingOperation.ETCD_FLAGS, CrossingOperation.REPLACE_MASTER);
 
     private record Pair(Layout layout, CrossingOperation operation, CrossingEvent event) {
 
@@ -85,7 +83,8 @@ class CrossingTest {
             for (var operation : CrossingOperation.values()) {
                 int first = layout.ordinal() + ELSEWHERE.indexOf(operation);
                 Stream.of(CrossingEvent.values())
-                        .filter(event -> layout == operation.home() || (ELSEWHERE.contains(operation) && (first + event.ordinal()) % 5 == 0))
+                        .filter(event -> layout == operation.home()
+                                || (ELSEWHERE.contains(operation) && (first + event.ordinal()) % 5 == 0))
                         .forEach(event -> all.add(new Pair(layout, operation, event)));
             }
         }
@@ -114,7 +113,8 @@ class CrossingTest {
                 .map(same -> (Callable<List<String>>) () -> cross(same))
                 .toList();
         var failures = new ArrayList<String>();
-        var threads = Executors.newFixedThreadPool(Math.min(4, Runtime.getRuntime().availableProcessors()));
+        var threads =
+                Executors.newFixedThreadPool(Math.min(4, Runtime.getRuntime().availableProcessors()));
         try {
             for (var result : threads.invokeAll(work)) {
                 try {
@@ -128,7 +128,8 @@ class CrossingTest {
         }
         assertTrue(
                 failures.isEmpty(),
-                () -> failures.size() + " of " + pairs.size() + " pairs fail; see " + LOGS + "\n" + String.join("\n", failures));
+                () -> failures.size() + " of " + pairs.size() + " pairs fail; see " + LOGS + "\n"
+                        + String.join("\n", failures));
     }
 
     /** The failures among pairs of one operation. */
@@ -145,7 +146,8 @@ class CrossingTest {
                 new CrossingOperator(site, command, Integer.MAX_VALUE, log).recover();
             } catch (AssertionError | RuntimeException e) {
                 verdict = e.toString();
-                Stream.of(e.getStackTrace()).limit(8).forEach(frame -> log.append("\n  at ").append(frame));
+                Stream.of(e.getStackTrace()).limit(8).forEach(frame -> log.append("\n  at ")
+                        .append(frame));
                 failures.add("-Dkha.crossing=" + pair + ": " + verdict);
             }
             Files.writeString(LOGS.resolve(pair.toString().replace('/', '.') + ".txt"), verdict + "\n" + log);
@@ -174,8 +176,10 @@ class CrossingTest {
                         for (var pair : pairs) {
                             // Most operations only write a file; the states between commands differ more.
                             var lot = pair.random(point).nextDouble() * (op instanceof Op.Exec ? 1 : 5);
-                            if (!stops.containsKey(pair) || lot < stops.get(pair).lot()) {
-                                stops.put(pair, new Stop(lot, point, killed.computeIfAbsent(point, any -> killed(site))));
+                            if (!stops.containsKey(pair)
+                                    || lot < stops.get(pair).lot()) {
+                                stops.put(
+                                        pair, new Stop(lot, point, killed.computeIfAbsent(point, any -> killed(site))));
                             }
                         }
                     })
@@ -196,14 +200,18 @@ class CrossingTest {
 
     @Test
     void everyJobIsAnOperation() {
-        var commands = Stream.of(CrossingOperation.values()).map(CrossingOperation::command).toList();
+        var commands = Stream.of(CrossingOperation.values())
+                .map(CrossingOperation::command)
+                .toList();
         assertEquals(
                 Stream.of(Kha.class.getMethods())
                         .filter(method -> method.getReturnType() == Plan.class)
                         .map(Method::getName)
                         .collect(Collectors.toSet()),
                 commands.stream().map(CrossingCommand::job).collect(Collectors.toSet()));
-        assertEquals(Rotation.values().length, commands.stream().filter(CrossingCommand::isStage).count());
+        assertEquals(
+                Rotation.values().length,
+                commands.stream().filter(CrossingCommand::isStage).count());
     }
 
     @Test
@@ -213,9 +221,11 @@ class CrossingTest {
                 .filter(step -> step instanceof MaintenanceStep || step instanceof Disruptive)
                 .map(Step::id)
                 .collect(Collectors.toCollection(TreeSet::new));
-        var operations = Stream.of(CrossingOperation.values()).map(CrossingTest::word).toList();
+        var operations =
+                Stream.of(CrossingOperation.values()).map(CrossingTest::word).toList();
         var entries = entries(key -> operations.contains(key) || key.startsWith("not stopped"));
-        assertEquals(List.of(), entries.stream().filter(id -> !steps.contains(id)).toList(), "stale in crossing-steps.yaml");
+        assertEquals(
+                List.of(), entries.stream().filter(id -> !steps.contains(id)).toList(), "stale in crossing-steps.yaml");
         steps.removeAll(entries);
         assertEquals(Set.of(), steps, "give these steps a CrossingOperation, and list them in crossing-steps.yaml");
     }

@@ -60,8 +60,9 @@ final class CrossingWitness implements Observer {
             }
         });
         FleetParts.of(site.fleet).observe(Observer.NONE);
-        boots(site).forEach((host, count) ->
-                witness.require(count.equals(boots.get(host)) || witness.said("reboot", host), host + " rebooted"));
+        boots(site)
+                .forEach((host, count) -> witness.require(
+                        count.equals(boots.get(host)) || witness.said("reboot", host), host + " rebooted"));
         if (hadData && site.serves() && !site.hasNewestData()) {
             witness.require(witness.names(Loss.ETCD_DATA), "an object was lost");
         }
@@ -119,9 +120,16 @@ final class CrossingWitness implements Observer {
     private void requireApi() {
         if (served && !site.serves()) {
             // Other outages, such as pods without a node, do not announce this one.
-            var announced = Stream.of(Outage.RESTORE, Outage.RESTORE_WITHOUT_API, Outage.UNDO, Outage.RESET, Outage.APISERVER_RESTART, Outage.ETCD_RESTART)
+            var announced = Stream.of(
+                            Outage.RESTORE,
+                            Outage.RESTORE_WITHOUT_API,
+                            Outage.UNDO,
+                            Outage.RESET,
+                            Outage.APISERVER_RESTART,
+                            Outage.ETCD_RESTART)
                     .map(outage -> outage.warning(plan.cluster()).what())
-                    .anyMatch(what -> effects("outage").anyMatch(it -> it.toString().equals(what)));
+                    .anyMatch(what ->
+                            effects("outage").anyMatch(it -> it.toString().equals(what)));
             require(announced, "the API was down during " + operation);
         }
     }

@@ -244,7 +244,11 @@ class DuringRotationTest {
         rotateUpTo(Rotation.ISSUE_NEW);
         kha.apply(kha.resetHosts(cluster, w1.name())).orThrow();
         var out = kha.plan(cluster.with(c -> c.outForRepair(w1.name())));
-        advises(out.problems().stream().filter(it -> it.where().equals("rotation")).toList(), "from .outForRepair");
+        advises(
+                out.problems().stream()
+                        .filter(it -> it.where().equals("rotation"))
+                        .toList(),
+                "from .outForRepair");
         apply(kha.plan(cluster)).orThrow();
         trustsBoth(w1, "kubelet");
         assertEquals(List.of(), stage(Rotation.ISSUE_NEW).errors());
@@ -253,7 +257,8 @@ class DuringRotationTest {
     @Test
     void filesThatAMasterHasLostComeBackWithBothKeys() {
         rotateUpTo(Rotation.ISSUE_NEW);
-        List.of("front-proxy-ca.crt", "sa.pub").forEach(name -> fleet.host(m1.name()).delete(PKI + name));
+        List.of("front-proxy-ca.crt", "sa.pub")
+                .forEach(name -> fleet.host(m1.name()).delete(PKI + name));
         apply(kha.plan(cluster)).orThrow();
         assertEquals(text(m2, PKI + "front-proxy-ca.crt"), text(m1, PKI + "front-proxy-ca.crt"));
         assertEquals(text(m2, PKI + "sa.pub"), text(m1, PKI + "sa.pub"));
@@ -296,8 +301,8 @@ class DuringRotationTest {
         apply(kha.plan(cluster)).orThrow();
         trustsBoth(m4, "admin", "controller-manager", "scheduler", "kubelet");
         trustsBoth(w2, "kubelet");
-        assertTrue(text(m4, "/etc/systemd/system/kube-controller-manager.service")
-                .contains("rotation/signer.crt"));
+        assertTrue(
+                text(m4, "/etc/systemd/system/kube-controller-manager.service").contains("rotation/signer.crt"));
         rotateFrom(Rotation.ISSUE_NEW);
         isHealthy();
     }

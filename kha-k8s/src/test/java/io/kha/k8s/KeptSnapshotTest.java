@@ -71,7 +71,11 @@ class KeptSnapshotTest extends WithSnapshots {
 
         says(
                 "kubernetes (" + cluster.kubernetes() + " -> ",
-                kha.restore(cluster.with(c -> c.kubernetes("1." + (cluster.kubernetes().minor() + 1) + ".2")), backup).errors());
+                kha.restore(
+                                cluster.with(c -> c.kubernetes(
+                                        "1." + (cluster.kubernetes().minor() + 1) + ".2")),
+                                backup)
+                        .errors());
         apply(kha.restore(cluster, backup));
         assertEquals(List.of(true, false), List.of(exists("before"), exists("after")));
     }

@@ -59,14 +59,17 @@ class PlanOriginTest extends WithSeededHosts {
         running(c -> {});
         var plan = planWith(c -> c.kubernetes("1.36.2"));
         cluster = cluster.with(c -> c.mastersRunPods(true));
-        refused(plan.toJson(), "only the plan has \"kubernetes 1.35.6 -> 1.36.2\", and only this definition has \"+ mastersRunPods=true\"");
+        refused(
+                plan.toJson(),
+                "only the plan has \"kubernetes 1.35.6 -> 1.36.2\", and only this definition has \"+ mastersRunPods=true\"");
     }
 
     @Test
     void theSummaryNamesAChangedSecretBesideAnotherEdit() {
         running(c -> {});
         given(c -> c.system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("first")))));
-        var plan = planWith(c -> c.mastersRunPods(true).system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("second")))));
+        var plan = planWith(c ->
+                c.mastersRunPods(true).system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("second")))));
         assertTrue(plan.summary().contains("2 hosts: the secret in /etc/password differs"), plan::summary);
     }
 

@@ -117,7 +117,8 @@ class RecordedEtcdPlansTest extends WithRecordedPlans {
     void restoreThatRebuildsHosts() {
         running(c -> {});
         var backup = backup();
-        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)).orThrow();
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
+                .orThrow();
         record("in a rotation", kha.restore(cluster, backup));
     }
 

@@ -39,7 +39,11 @@ class RenewalAloneTest extends WithSeededHosts {
         running(c -> {
             switch (layout) {
                 case "init" -> InitLayout.set(c.masters(m1, m2, m3));
-                case "external" -> c.masters(m1, m2).etcd(Etcd.external().members(m1, m2, w1)).pki(p -> p.kubeletServingCertificates(true)).kubeadm(k -> k.kubectlUsers("root"));
+                case "external" ->
+                    c.masters(m1, m2)
+                            .etcd(Etcd.external().members(m1, m2, w1))
+                            .pki(p -> p.kubeletServingCertificates(true))
+                            .kubeadm(k -> k.kubectlUsers("root"));
                 default -> c.masters(m1, m2).binaries(Binaries.units()).programs(Built.PROGRAMS);
             }
         });
@@ -74,7 +78,8 @@ class RenewalAloneTest extends WithSeededHosts {
                 .etcd(layout.equals("init") ? cluster.etcd() : Etcd.external().members(m2))
                 .workers(List.of())
                 .leaving(List.of(m1, w1))
-                .pki(p -> p.kubeletServingCertificates(layout.equals("init")).clusterCa(other.certificate(), other.key()))
+                .pki(p ->
+                        p.kubeletServingCertificates(layout.equals("init")).clusterCa(other.certificate(), other.key()))
                 .system(s -> s.packages("no-such-package"))
                 .addons(Addons.of(Manifests.of("map", "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}")))
                 .kubeadm(k -> k.certSans("new.example.org")
@@ -89,7 +94,9 @@ class RenewalAloneTest extends WithSeededHosts {
 
         assertEquals(List.of(), due());
         assertEquals(names, LeafCheck.names(fleet.host("m2").text(APISERVER)));
-        assertEquals(layout.equals("external"), fleet.host("m2").file("/root/.kube/config").exists());
+        assertEquals(
+                layout.equals("external"),
+                fleet.host("m2").file("/root/.kube/config").exists());
         assertEquals(1, kha.history(cluster).size());
         Converged.check(kha, cluster);
     }
@@ -101,7 +108,10 @@ class RenewalAloneTest extends WithSeededHosts {
         fleet.advance(Duration.ofDays(350));
         var failed = new HashSet<String>();
         fleet.failAlways(
-                point -> point.host().equals("m1") && point.op() != null && point.op().changes() && failed.add(point.op().describe()),
+                point -> point.host().equals("m1")
+                        && point.op() != null
+                        && point.op().changes()
+                        && failed.add(point.op().describe()),
                 Fault.exit(1, "stumbled"));
         var shown = new HashSet<String>();
         while (kha.apply(kha.renew(cluster)) instanceof Outcome.Failed it) {
@@ -118,7 +128,9 @@ class RenewalAloneTest extends WithSeededHosts {
         running("init");
         fleet.advance(Duration.ofDays(300));
         fleet.failAt(
-                point -> point.host().equals("m2") && point.op() != null && point.op().describe().contains("kubeadm upgrade"),
+                point -> point.host().equals("m2")
+                        && point.op() != null
+                        && point.op().describe().contains("kubeadm upgrade"),
                 Fault.exit(1, "no room"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(planWith(c -> c.kubernetes("1.36.2"))));
         fleet.advance(Duration.ofDays(50));
@@ -188,7 +200,8 @@ class RenewalAloneTest extends WithSeededHosts {
                     case "bindPort" -> cluster.with(c -> c.kubeadm(k -> k.bindPort(6543)));
                     case "already a master" -> cluster.with(c -> c.masters(m1).workers(m2, m3, w1));
                     case "etcd is stacked" -> cluster.with(c -> c.etcd(Etcd.external()));
-                    case "etcd is external" -> cluster.with(c -> c.masters(m1, m2, m3).etcd(Etcd.stacked()));
+                    case "etcd is external" ->
+                        cluster.with(c -> c.masters(m1, m2, m3).etcd(Etcd.stacked()));
                     default -> ofKubeadm.with(c -> c.masters(m1, m2, m3));
                 };
         var plan = kha.renew(edited);

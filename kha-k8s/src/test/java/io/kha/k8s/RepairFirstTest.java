@@ -63,7 +63,11 @@ class RepairFirstTest {
     }
 
     private void failsAt(Cluster wanted, String host, String words) {
-        fleet.failAlways(at -> at.host().equals(host) && at.op() != null && at.op().describe().contains(words), Fault.exit(1, "stopped here"));
+        fleet.failAlways(
+                at -> at.host().equals(host)
+                        && at.op() != null
+                        && at.op().describe().contains(words),
+                Fault.exit(1, "stopped here"));
         says(kha.apply(kha.plan(wanted)), "stopped here");
         fleet.clearFailures();
         fleet.forget();
@@ -79,7 +83,10 @@ class RepairFirstTest {
     }
 
     private List<String> ran(String pattern) {
-        return fleet.log().stream().map(Object::toString).filter(Pattern.compile(pattern).asPredicate()).toList();
+        return fleet.log().stream()
+                .map(Object::toString)
+                .filter(Pattern.compile(pattern).asPredicate())
+                .toList();
     }
 
     private String node(String name) {
@@ -109,14 +116,20 @@ class RepairFirstTest {
         dies("m2");
         says(kha.plan(replaced(NEW, "m2", "m1 m3")).summary(), "Effects:  the API is away");
         joinsFirst(grown(replaced(NEW, "m2", "m4 m1 m3")));
-        assertEquals(List.of("m4", "m3", "w3", "m1"), ran("kubeadm (join|upgrade)|script drain").stream().limit(4).map(line -> line.substring(0, 2)).toList());
+        assertEquals(
+                List.of("m4", "m3", "w3", "m1"),
+                ran("kubeadm (join|upgrade)|script drain").stream()
+                        .limit(4)
+                        .map(line -> line.substring(0, 2))
+                        .toList());
     }
 
     @Test
     void beforeTheFirstMasterIsUpgradedItsSuccessorJoinsWithTheOldVersion() {
         failsAt(NEW, "m1", "kubeadm upgrade");
         dies("m1");
-        var wanted = replaced(NEW, "m1", "m2 m3 m4").with(c -> c.kubeadm(k -> k.kubectlUsers("root")).etcd(OLD.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
+        var wanted = replaced(NEW, "m1", "m2 m3 m4").with(c -> c.kubeadm(k -> k.kubectlUsers("root"))
+                .etcd(OLD.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
         postpones(kha.plan(wanted), "upgrade/control-plane", ".kubernetes(\"1.36.4\")");
         joinsFirst(replaced(OLD, "m1", "m2 m3 m4"));
     }
@@ -179,7 +192,8 @@ class RepairFirstTest {
     @Test
     void noNodeIsDrainedPastTheOpenGateOfAPostponedStep() {
         fleet.program("synced", (host, argv, input) -> Program.failed(1, "degraded"));
-        var gated = OLD.with(c -> c.maintenance(m -> m.hostUpdate("next").afterReturn(Gate.command("synced").timeout(Duration.ofSeconds(10)))));
+        var gated = OLD.with(c -> c.maintenance(
+                m -> m.hostUpdate("next").afterReturn(Gate.command("synced").timeout(Duration.ofSeconds(10)))));
         says(kha.apply(kha.plan(gated)), "degraded");
         says(kha.plan(gated.with(c -> c.outForRepair("m3"))).errors(), "m1: the gates have not passed");
     }
@@ -196,7 +210,8 @@ class RepairFirstTest {
     void aMasterThatIsMadeAnewAtAnotherAddressReplacesItsMember() {
         dies("m3");
         var host = fleet.host("m3");
-        List.of("/etc/kubernetes", "/etc/kha", "/etc/cni/net.d", "/var/lib/kha", "/var/lib/etcd", "/var/lib/kubelet").forEach(host::delete);
+        List.of("/etc/kubernetes", "/etc/kha", "/etc/cni/net.d", "/var/lib/kha", "/var/lib/etcd", "/var/lib/kubelet")
+                .forEach(host::delete);
         host.write("/etc/hosts", "127.0.0.1 localhost\n");
         host.moveTo("10.0.0.19");
         fleet.boot(host);
@@ -206,11 +221,13 @@ class RepairFirstTest {
     @Test
     void aRepairHoldsUpOnlyWhatNeedsItsHost() {
         var out = OLD.with(c -> c.outForRepair("m3"));
-        var tainted = out.with(c -> c.workers(hosts("w1")).pools(List.of(Pool.named("gpu").hosts(List.of(hosts("w2"))).taints("gpu=yes:PreferNoSchedule"))));
+        var tainted = out.with(c -> c.workers(hosts("w1"))
+                .pools(List.of(Pool.named("gpu").hosts(List.of(hosts("w2"))).taints("gpu=yes:PreferNoSchedule"))));
         kha.apply(kha.plan(tainted)).orThrow();
         kha.apply(kha.plan(OLD)).orThrow();
 
-        var proxy = OLD.with(c -> c.outForRepair("w2").kubeadm(k -> k.kubeProxy(Map.of("metricsBindAddress", "0.0.0.0:10249"))));
+        var proxy = OLD.with(
+                c -> c.outForRepair("w2").kubeadm(k -> k.kubeProxy(Map.of("metricsBindAddress", "0.0.0.0:10249"))));
         assertTrue(kha.plan(proxy).steps().stream().anyMatch(step -> step.id().equals("settings/addons")));
         dies("w2");
         says(kha.plan(proxy).postponed(), "w2 is out for repair");

@@ -36,8 +36,8 @@ class RoutineChangesTest {
     private static final Host W2 = Host.of("w2", "10.0.0.22");
     private static final Host W3 = Host.of("w3", "10.0.0.23");
     private static final Host M1 = Host.of("m1", "10.0.0.1");
-    private static final Cluster CLUSTER =
-            Cluster.of("prod", c -> InitLayout.set(c.kubernetes("1.36.4").masters(M1).workers(W1, W2)));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod", c -> InitLayout.set(c.kubernetes("1.36.4").masters(M1).workers(W1, W2)));
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final String ON_W1 = "nodeSelector: {kubernetes.io/hostname: w1}";
     private static final String WEB = """
@@ -102,7 +102,8 @@ class RoutineChangesTest {
 
     @Test
     void aRenamedConfigMapAndAScaledDeploymentCanBeAccepted() {
-        var objects = WEB.formatted("") + "{apiVersion: v1, kind: ConfigMap, metadata: {name: old, namespace: default}}";
+        var objects =
+                WEB.formatted("") + "{apiVersion: v1, kind: ConfigMap, metadata: {name: old, namespace: default}}";
         var cluster = applied(with(objects));
         losesOnly(Loss.OBJECT, kha.plan(with(objects.replace("old", "new"))));
         fleet.ask(
@@ -196,7 +197,10 @@ class RoutineChangesTest {
                 spec: {containers: [{name: a, image: a}], %s}
                 status: {phase: Pending, conditions: [{type: PodScheduled, status: "False", reason: Unschedulable}]}
                 """.formatted(ON_W1);
-        assertEquals(201, fleet.ask("POST", "/api/v1/namespaces/default/pods", "application/json", pod).status());
+        assertEquals(
+                201,
+                fleet.ask("POST", "/api/v1/namespaces/default/pods", "application/json", pod)
+                        .status());
         var report = kha.verify(applied(cluster));
         assertTrue(report.healthy(), report::toString);
         says(report.findings(), "not Complete yet; the missing pods need a node that is out for repair");

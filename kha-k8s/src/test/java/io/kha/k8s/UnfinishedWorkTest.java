@@ -24,7 +24,9 @@ class UnfinishedWorkTest extends WithSeededHosts {
     }
 
     private List<String> unfinished() {
-        return kha.status(cluster).unfinished().stream().map(work -> work.kind() + work.hosts()).toList();
+        return kha.status(cluster).unfinished().stream()
+                .map(work -> work.kind() + work.hosts())
+                .toList();
     }
 
     private String remedy() {
@@ -37,7 +39,9 @@ class UnfinishedWorkTest extends WithSeededHosts {
     }
 
     private long rewrites() {
-        return fleet.log().stream().filter(it -> it.toString().contains("rewrite-secrets")).count();
+        return fleet.log().stream()
+                .filter(it -> it.toString().contains("rewrite-secrets"))
+                .count();
     }
 
     @Test
@@ -53,18 +57,23 @@ class UnfinishedWorkTest extends WithSeededHosts {
         fleet.forget();
         ended();
         assertEquals(1, rewrites());
-        assertTrue(fleet.log("w1").toString().contains("write /var/lib/kha/unfinished-secrets"), "the new master knew it too");
+        assertTrue(
+                fleet.log("w1").toString().contains("write /var/lib/kha/unfinished-secrets"),
+                "the new master knew it too");
     }
 
     @Test
     void aHalfUpgradedControlPlaneIsNotHealthyWithTheRevertedFile() {
         fleet.failAt(
-                point -> point.host().equals("m2") && point.op() != null && point.op().describe().contains("kubeadm upgrade"),
+                point -> point.host().equals("m2")
+                        && point.op() != null
+                        && point.op().describe().contains("kubeadm upgrade"),
                 Fault.exit(1, "no room"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(planWith(c -> c.kubernetes("1.36.2"))));
         var report = kha.verify(cluster);
         assertFalse(report.healthy());
-        assertEquals(List.of("m1"), report.findings().stream().map(Finding::host).toList());
+        assertEquals(
+                List.of("m1"), report.findings().stream().map(Finding::host).toList());
         assertEquals("set .kubernetes(\"1.36.2\"), and apply the plan of kha.plan(cluster)", remedy());
         assertEquals(remedy(), report.findings().get(0).remedy());
         assertEquals(List.of("upgrade[m1, m2, m3, w1]", "apply[]"), unfinished());
@@ -88,7 +97,8 @@ class UnfinishedWorkTest extends WithSeededHosts {
 
     @Test
     void aRotationNamesItsNextStage_andCertificatesAreRenewedMeanwhile() {
-        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)).orThrow();
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
+                .orThrow();
         fleet.advance(Duration.ofDays(350));
         assertEquals(3, kha.apply(kha.renew(cluster)).orThrow().changes());
         fleet.crash(fleet.host("m1"));

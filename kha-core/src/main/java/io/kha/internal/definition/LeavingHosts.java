@@ -46,7 +46,8 @@ record LeavingHosts(List<Value.Fields> documents, ReadContext context) {
         }
         return entry instanceof Value.Scalar
                 ? List.of(name, address(host)).contains(address(entry))
-                : address(entry).equals(address(host)) && Overlay.text(entry, "name").equals(name);
+                : address(entry).equals(address(host))
+                        && Overlay.text(entry, "name").equals(name);
     }
 
     private static String address(Value host) {
@@ -62,7 +63,9 @@ record LeavingHosts(List<Value.Fields> documents, ReadContext context) {
 
     private static Stream<List<Value>> lists(Value value, String path) {
         if (value instanceof Value.Items list) {
-            return path.isEmpty() ? Stream.of(list.items()) : list.items().stream().flatMap(item -> lists(item, path));
+            return path.isEmpty()
+                    ? Stream.of(list.items())
+                    : list.items().stream().flatMap(item -> lists(item, path));
         }
         var keys = path.split("\\.", 2);
         var below = value instanceof Value.Fields mapping ? mapping.fields().get(keys[0]) : null;

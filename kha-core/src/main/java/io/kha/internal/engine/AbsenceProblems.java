@@ -41,7 +41,8 @@ final class AbsenceProblems {
             return Optional.of(Problem.warning(
                     host.name(), "the host is left out as requested: " + silence, "bring the host back" + AGAIN));
         }
-        var instead = facts.refuses(host) ? AGAIN : job.silentAdvice(host, cluster, Remedies.canLeave(host, cluster, facts));
+        var instead =
+                facts.refuses(host) ? AGAIN : job.silentAdvice(host, cluster, Remedies.canLeave(host, cluster, facts));
         var error = Problem.error(host.name(), silence + lostLogin(host), facts.remedy(host) + instead);
         errors.put(error, host);
         return Optional.of(error);
@@ -69,7 +70,12 @@ final class AbsenceProblems {
         return host != null
                         && (cluster.masters().contains(host)
                                 || cluster.etcdMembers().contains(host))
-                ? Problem.error(problem.where(), problem.what(), facts.remedy(host) + AGAIN + (Remedies.canLeave(host, cluster, facts) ? Remedies.ifLost(cluster) : ""))
+                ? Problem.error(
+                        problem.where(),
+                        problem.what(),
+                        facts.remedy(host)
+                                + AGAIN
+                                + (Remedies.canLeave(host, cluster, facts) ? Remedies.ifLost(cluster) : ""))
                 : problem;
     }
 }

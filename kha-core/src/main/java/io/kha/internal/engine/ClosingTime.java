@@ -41,16 +41,27 @@ final class ClosingTime {
     /** Whether a run may not even begin. Hosts may join between two windows, if the drains that remain hold up all other changes. */
     boolean holdsAll(Plan plan, Recipe recipe) {
         var held = heldSteps(recipe);
-        var ahead = plan.steps().stream().takeWhile(step -> !held.contains(step.id())).toList();
-        var joining = ahead.stream().filter(step -> Trait.JOINS.isOf(step.id())).map(PlannedStep::host).collect(Collectors.toSet());
+        var ahead = plan.steps().stream()
+                .takeWhile(step -> !held.contains(step.id()))
+                .toList();
+        var joining = ahead.stream()
+                .filter(step -> Trait.JOINS.isOf(step.id()))
+                .map(PlannedStep::host)
+                .collect(Collectors.toSet());
         return holds()
                 && (joining.isEmpty()
                         || ahead.size() == plan.changes()
-                        || !ahead.stream().allMatch(step -> joining.contains(step.host()) || (Trait.REPAIRS.isOf(step.id()) && !Trait.RENEWS.isOf(step.id()))));
+                        || !ahead.stream()
+                                .allMatch(step -> joining.contains(step.host())
+                                        || (Trait.REPAIRS.isOf(step.id()) && !Trait.RENEWS.isOf(step.id()))));
     }
 
     private static List<String> heldSteps(Recipe recipe) {
-        return recipe.placements().stream().map(Placement::step).filter(ClosingTime::applies).map(Step::id).toList();
+        return recipe.placements().stream()
+                .map(Placement::step)
+                .filter(ClosingTime::applies)
+                .map(Step::id)
+                .toList();
     }
 
     boolean hasHeld() {
@@ -78,6 +89,7 @@ final class ClosingTime {
                 "the window " + window.orElseThrow() + (end.equals(Instant.MIN) ? " is not open" : " has closed")
                         + (nodes.isEmpty() ? "" : "; nodes that remain: " + Lists.few(nodes)),
                 "apply again in the next window");
-        return rest.with(rest.steps(), Lists.concat(UnfitWorkers.in(rest), rest.postponed(), List.of(why)), rest.executions());
+        return rest.with(
+                rest.steps(), Lists.concat(UnfitWorkers.in(rest), rest.postponed(), List.of(why)), rest.executions());
     }
 }

@@ -63,7 +63,9 @@ public final class Engine implements AutoCloseable {
     }
 
     private static List<Highlight> highlights(Job job, Planner planner, Facts facts, boolean refused) {
-        return job.highlights(planner.draft(), refused).stream().map(facts.redactor()::clean).toList();
+        return job.highlights(planner.draft(), refused).stream()
+                .map(facts.redactor()::clean)
+                .toList();
     }
 
     private Planner planner(Cluster cluster, Job job, Facts facts) throws InterruptedException {

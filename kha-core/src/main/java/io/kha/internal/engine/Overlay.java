@@ -52,7 +52,9 @@ final class Overlay {
 
     /** The reads of a host that planned operations affect. */
     Set<Read<?>> touched(Host host) {
-        return wiped.contains(host) ? facts.asked(host) : laid.getOrDefault(host, Map.of()).keySet();
+        return wiped.contains(host)
+                ? facts.asked(host)
+                : laid.getOrDefault(host, Map.of()).keySet();
     }
 
     /** Adds the effect of an operation. */

@@ -206,7 +206,8 @@ final class Planner {
     }
 
     Reviewer.Draft draft() {
-        return new Reviewer.Draft(job.recipe(), view(null), steps, step -> ops(step).orElseThrow(), postponements.requests());
+        return new Reviewer.Draft(
+                job.recipe(), view(null), steps, step -> ops(step).orElseThrow(), postponements.requests());
     }
 
     private void decide(Graph.Node node, FleetView fleet, Overlay overlay) {
@@ -278,7 +279,10 @@ final class Planner {
 
     private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay) {
         var gated = graph.rollingStepsOf(node.step().id());
-        if (postponements.holds(node.step().id(), decision, () -> !gated.isEmpty() && steps.stream().anyMatch(it -> gated.contains(it.id())))) {
+        if (postponements.holds(
+                node.step().id(),
+                decision,
+                () -> !gated.isEmpty() && steps.stream().anyMatch(it -> gated.contains(it.id())))) {
             facts.postponed.add(node.step().id());
             return;
         }

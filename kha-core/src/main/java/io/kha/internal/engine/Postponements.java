@@ -47,11 +47,13 @@ final class Postponements {
             cause = Problem.warning(it.where(), it.what(), it.remedy());
             decided.putIfAbsent(step, cause);
         } else if (decision instanceof Decision.Change) {
-            cause = granted.containsKey(step) ? granted.get(step) : waiting.entrySet().stream()
-                    .filter(earlier -> Agenda.follows(step, earlier.getKey()) && !needed.getAsBoolean())
-                    .map(Map.Entry::getValue)
-                    .findFirst()
-                    .orElse(null);
+            cause = granted.containsKey(step)
+                    ? granted.get(step)
+                    : waiting.entrySet().stream()
+                            .filter(earlier -> Agenda.follows(step, earlier.getKey()) && !needed.getAsBoolean())
+                            .map(Map.Entry::getValue)
+                            .findFirst()
+                            .orElse(null);
         }
         if (cause != null) {
             waiting.putIfAbsent(step, cause);
@@ -79,7 +81,9 @@ final class Postponements {
         return Lists.grouped(List.copyOf(waiting.entrySet()), Map.Entry::getValue).entrySet().stream()
                 .map(cause -> Problem.warning(
                         cause.getKey().where(),
-                        cause.getValue().stream().map(Map.Entry::getKey).collect(Collectors.joining(", ", cause.getKey().what() + " (waiting: ", ")")),
+                        cause.getValue().stream()
+                                .map(Map.Entry::getKey)
+                                .collect(Collectors.joining(", ", cause.getKey().what() + " (waiting: ", ")")),
                         cause.getKey().remedy()))
                 .toList();
     }

@@ -56,7 +56,8 @@ public final class Remedies {
 
     /** The alternative for a host that will never answer again, and {@link #canLeave}. */
     public static String ifLost(Cluster cluster) {
-        return "; if it is lost for good, move it to " + Remedy.LEAVING.in(cluster) + " and apply " + Remedy.NEW_PLAN.in(cluster);
+        return "; if it is lost for good, move it to " + Remedy.LEAVING.in(cluster) + " and apply "
+                + Remedy.NEW_PLAN.in(cluster);
     }
 
     /** Whether there is a cluster, with enough masters and members to remove a host that does not answer. */
@@ -66,7 +67,11 @@ public final class Remedies {
                 && !Survey.mastersWithKubeconfig(cluster, facts).isEmpty()
                 && Stream.of(cluster.masters(), cluster.etcdMembers())
                         .filter(hosts -> !hosts.isEmpty())
-                        .allMatch(hosts -> 2 * hosts.stream().filter(it -> facts.silence(it) == null).count() > hosts.size());
+                        .allMatch(hosts -> 2
+                                        * hosts.stream()
+                                                .filter(it -> facts.silence(it) == null)
+                                                .count()
+                                > hosts.size());
     }
 
     static String of(Op op, OpResult result, Cause cause, Wording wording) {

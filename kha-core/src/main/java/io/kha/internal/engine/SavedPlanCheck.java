@@ -90,7 +90,8 @@ final class SavedPlanCheck {
 
     /** A plan lacks its definition, but one with steps has that definition's edits since the last apply. */
     private static String difference(Plan saved, List<Highlight> now) {
-        var sides = Stream.concat(only("the plan", saved.highlights(), now), only("this definition", now, saved.highlights()))
+        var sides = Stream.concat(
+                        only("the plan", saved.highlights(), now), only("this definition", now, saved.highlights()))
                 .collect(Collectors.joining(", and "));
         return sides.isEmpty() || saved.isEmpty() || saved.revision() == 0
                 ? "a setting differs, or a manifest, values or a file that the definition names"

@@ -102,7 +102,10 @@ final class Schedule {
                         s.diff(),
                         ReadDigests.after(s, changed)))
                 .toList();
-        return plan.with(LossBounds.carriedOver(plan, steps, graph), Lists.concat(UnfitWorkers.in(plan), plan.postponed()), executions);
+        return plan.with(
+                LossBounds.carriedOver(plan, steps, graph),
+                Lists.concat(UnfitWorkers.in(plan), plan.postponed()),
+                executions);
     }
 
     /** Whether all gates on other hosts that a change of this node waits for are done. */

@@ -85,7 +85,13 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 ? silence
                 : silence + "; " + cause.strip().replace("\n  ", " ").replace("\n", "; ");
         var remedy = cause.isEmpty() ? remedy(host) : "fix that cause";
-        return new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what, remedy + ", then verify again" + (Remedies.canLeave(host, cluster, facts) ? Remedies.ifLost(cluster) : ""));
+        return new Finding(
+                Finding.Severity.ERROR,
+                ANSWERS,
+                host.name(),
+                what,
+                remedy + ", then verify again"
+                        + (Remedies.canLeave(host, cluster, facts) ? Remedies.ifLost(cluster) : ""));
     }
 
     private String remedy(Host host) {

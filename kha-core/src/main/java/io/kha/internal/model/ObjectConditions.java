@@ -113,7 +113,10 @@ public final class ObjectConditions {
     /** What a rollout waits for; empty if it has ended, or if the workload replaces no pods by itself. */
     static String rollout(String kind, JsonNode workload) {
         if (kind.equals("JobList")) {
-            return ReadyWorkloads.condition(workload, "Complete").path("status").asText().equals("True")
+            return ReadyWorkloads.condition(workload, "Complete")
+                            .path("status")
+                            .asText()
+                            .equals("True")
                     ? ""
                     : "not Complete yet";
         }

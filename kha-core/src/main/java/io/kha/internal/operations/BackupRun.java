@@ -143,7 +143,9 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
                     Lists.with(cluster.masters(), master).stream().distinct().toList(),
                     host -> Lists.concat(snapshot.reads(host, cluster), History.READS));
             var keeper = snapshot.keeper(fleet);
-            var kept = keeper.isPresent() ? keys(keeper.get().getKey(), keeper.get().getValue()) : Map.<String, Secret>of();
+            var kept = keeper.isPresent()
+                    ? keys(keeper.get().getKey(), keeper.get().getValue())
+                    : Map.<String, Secret>of();
             write(part, SavedHistory.addedTo(snapshot.contents(about, kept, fleet), History.of(fleet)), master, folder);
             return;
         }
@@ -156,7 +158,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
 
     private Map<String, Secret> keys(Host master, SnapshotName name) throws IOException, InterruptedException {
         var folder = new SnapshotFolder(name.path());
-        var about = JSON.readTree(read(master, List.of(folder.about())).text(folder.about().path()));
+        var about = JSON.readTree(
+                read(master, List.of(folder.about())).text(folder.about().path()));
         var paths = new ArrayList<String>();
         about.path("keys").forEach(path -> paths.add(path.asText()));
         var seen = read(master, paths.stream().map(folder::key).toList());

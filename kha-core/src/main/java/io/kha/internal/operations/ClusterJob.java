@@ -106,10 +106,14 @@ public record ClusterJob(
                 ? Remedies.ifLost(cluster)
                 : "; if it is lost for good, " + Remedy.PLAN.in(cluster) + " tells how to go on";
         return switch (name.get(0)) {
-            case APPLY -> ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host)) + (canLeave ? lost : "");
-            case RENEW -> (canLeave ? "; or go on without it: " + Remedy.RENEW_WITHOUT.in(cluster, List.of(host)) : "") + lost;
+            case APPLY ->
+                ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host)) + (canLeave ? lost : "");
+            case RENEW ->
+                (canLeave ? "; or go on without it: " + Remedy.RENEW_WITHOUT.in(cluster, List.of(host)) : "") + lost;
             case RESET_CLUSTER -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
-            case RESTORE -> "; or keep it switched off, and " + Restore.by(recipe).orElseThrow().without(host, cluster, canLeave);
+            case RESTORE ->
+                "; or keep it switched off, and "
+                        + Restore.by(recipe).orElseThrow().without(host, cluster, canLeave);
             default -> ", then plan again" + lost;
         };
     }
@@ -127,7 +131,8 @@ public record ClusterJob(
         return switch (name.get(0)) {
             case RESET_CLUSTER -> new Ownership(fleet).leftRunning();
             case RESET_HOSTS -> ResetRecipe.withoutApi(fleet);
-            case ROTATE -> RotationAllowed.nothingToEnd(fleet).filter(any -> name.contains(Rotation.DISTRUST_OLD.name()));
+            case ROTATE ->
+                RotationAllowed.nothingToEnd(fleet).filter(any -> name.contains(Rotation.DISTRUST_OLD.name()));
             default -> Optional.empty();
         };
     }

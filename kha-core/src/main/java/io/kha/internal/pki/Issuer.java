@@ -65,7 +65,9 @@ public final class Issuer {
             var utils = new JcaX509ExtensionUtils();
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(
-                    Extension.keyUsage, true, new KeyUsage(usage(pair.getPublic()) | KeyUsage.keyCertSign | KeyUsage.cRLSign));
+                    Extension.keyUsage,
+                    true,
+                    new KeyUsage(usage(pair.getPublic()) | KeyUsage.keyCertSign | KeyUsage.cRLSign));
             builder.addExtension(
                     Extension.subjectKeyIdentifier, false, utils.createSubjectKeyIdentifier(pair.getPublic()));
         } catch (IOException | GeneralSecurityException e) {
@@ -82,7 +84,8 @@ public final class Issuer {
 
     /** Makes a certificate with the key and the names of an earlier one. */
     public String extended(CertificateAuthority authority, LeafRequest request, String earlier, Instant now) {
-        return certificate(authority, request.namedAs(earlier), Certificates.first(earlier).getPublicKey(), now);
+        return certificate(
+                authority, request.namedAs(earlier), Certificates.first(earlier).getPublicKey(), now);
     }
 
     private String certificate(CertificateAuthority authority, LeafRequest request, PublicKey key, Instant now) {
@@ -108,8 +111,7 @@ public final class Issuer {
     }
 
     private static int usage(PublicKey key) {
-        return KeyUsage.digitalSignature
-                | (key.getAlgorithm().equals("RSA") ? KeyUsage.keyEncipherment : 0);
+        return KeyUsage.digitalSignature | (key.getAlgorithm().equals("RSA") ? KeyUsage.keyEncipherment : 0);
     }
 
     private static void addExtensions(X509v3CertificateBuilder builder, LeafRequest request, X509Certificate ca)

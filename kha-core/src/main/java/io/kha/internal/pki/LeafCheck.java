@@ -69,10 +69,13 @@ public final class LeafCheck {
     }
 
     /** Whether only its time is a reason to renew a certificate with the names that it has. A host must get no other certificate signed. */
-    public static boolean isDue(String certificate, LeafRequest wanted, String authorities, Instant now, Duration renewBefore) {
+    public static boolean isDue(
+            String certificate, LeafRequest wanted, String authorities, Instant now, Duration renewBefore) {
         return isLeafOf(certificate, authorities)
-                && reasonInContent(Certificates.first(certificate), wanted.namedAs(certificate)).isEmpty()
-                && reasonToRenew(certificate, wanted.namedAs(certificate), authorities, now, renewBefore).isPresent();
+                && reasonInContent(Certificates.first(certificate), wanted.namedAs(certificate))
+                        .isEmpty()
+                && reasonToRenew(certificate, wanted.namedAs(certificate), authorities, now, renewBefore)
+                        .isPresent();
     }
 
     /** Whether one of the authorities has signed a certificate that is no authority. A text that cannot be read has no such certificate. */

@@ -54,7 +54,8 @@ final class Availability {
         for (var member : cluster.etcdMembers()) {
             if (!fleet.answers(member)) {
                 voters.add(peer(member));
-            } else if (Known.orElse(() -> fleet.seen(member).get(EtcdFolder.read(cluster)).exists(), true)) {
+            } else if (Known.orElse(
+                    () -> fleet.seen(member).get(EtcdFolder.read(cluster)).exists(), true)) {
                 alive.add(peer(member));
             }
         }
@@ -63,7 +64,11 @@ final class Availability {
                 .forEach(host -> alive.add(peer(host)));
         voters.addAll(alive);
         fleet.answering(cluster.etcdMembers()).stream()
-                .map(host -> Known.orElse(() -> EtcdMember.of(host, fleet).membership(fleet.seen(host)).voters(), List.<String>of()))
+                .map(host -> Known.orElse(
+                        () -> EtcdMember.of(host, fleet)
+                                .membership(fleet.seen(host))
+                                .voters(),
+                        List.<String>of()))
                 .filter(listed -> !listed.isEmpty())
                 .findFirst()
                 .ifPresent(listed -> {
@@ -74,21 +79,31 @@ final class Availability {
     }
 
     static List<Host> apiservers(Fleet fleet) {
-        return Known.orElse(() -> Apiservers.existing(fleet), fleet.answering(fleet.cluster().masters()));
+        return Known.orElse(
+                () -> Apiservers.existing(fleet),
+                fleet.answering(fleet.cluster().masters()));
     }
 
     /** In the order of the plan. */
     static List<Disruption> of(Draft plan) {
         var now = new Availability(plan.fleet());
         var hosts = new PlanHosts(plan.fleet());
-        var steps = plan.recipe().placements().stream().map(Placement::step).collect(Collectors.toMap(Step::id, step -> step));
+        var steps = plan.recipe().placements().stream()
+                .map(Placement::step)
+                .collect(Collectors.toMap(Step::id, step -> step));
         var all = new ArrayList<Disruption>();
         for (var planned : plan.steps()) {
             var host = hosts.named(planned.host());
             var ops = plan.ops().apply(planned);
             if (steps.get(planned.id()) instanceof Disruptive step) {
-                step.outages(host, now.cluster, ops).forEach(outage -> all.add(new Disruption(
-                        planned.id(), host, outage, now.voters.size(), now.alive.size(), now.stopsApi(outage, host))));
+                step.outages(host, now.cluster, ops)
+                        .forEach(outage -> all.add(new Disruption(
+                                planned.id(),
+                                host,
+                                outage,
+                                now.voters.size(),
+                                now.alive.size(),
+                                now.stopsApi(outage, host))));
             }
             now.pass(planned, host, ops);
         }

@@ -49,10 +49,11 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                 .map(Map.Entry::getKey)
                 .filter(path -> edits.stream().noneMatch(edit -> edit.subject().contains(path)))
                 .toList();
-        return found(Highlight.DUE, step -> Optional.of(Lists.only(Op.WriteFile.class, plan.ops().apply(step)).stream()
-                        .map(Op.WriteFile::path)
-                        .filter(secret::contains)
-                        .toList())
+        return found(Highlight.DUE, step -> Optional.of(
+                        Lists.only(Op.WriteFile.class, plan.ops().apply(step)).stream()
+                                .map(Op.WriteFile::path)
+                                .filter(secret::contains)
+                                .toList())
                 .filter(paths -> !paths.isEmpty() && hosts.runs(hosts.named(step.host())))
                 .map(paths -> "the secret in " + Lists.few(paths) + " differs from the definition's"));
     }

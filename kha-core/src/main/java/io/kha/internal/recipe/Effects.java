@@ -194,7 +194,8 @@ final class Effects {
                 .anyMatch(outages::contains);
         var alike = new LinkedHashMap<List<Object>, List<Act>>();
         places.keySet().stream()
-                .filter(act -> !where(act).isEmpty() && (!total || List.of("wipe", "drain").contains(act.verb())))
+                .filter(act -> !where(act).isEmpty()
+                        && (!total || List.of("wipe", "drain").contains(act.verb())))
                 .sorted(Comparator.comparing(
                         act -> ORDER.contains(act.verb()) ? ORDER.indexOf(act.verb()) : ORDER.size()))
                 .forEach(act -> alike.computeIfAbsent(

@@ -34,7 +34,9 @@ public final class Highlights {
             return List.of();
         }
         var hosts = new PlanHosts(plan.fleet());
-        var purpose = RenewalRecipe.is(plan.recipe()) ? Purpose.RENEWAL : Purpose.of(plan.fleet().cluster(), plan.steps(), hosts, applies);
+        var purpose = RenewalRecipe.is(plan.recipe())
+                ? Purpose.RENEWAL
+                : Purpose.of(plan.fleet().cluster(), plan.steps(), hosts, applies);
         var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : List.<Highlight>of();
         return refused ? changes : Lists.concat(purpose, changes, Effects.of(plan, hosts));
     }

@@ -62,5 +62,4 @@ final class HostRecipe {
         steps.on(Where::runtimes, new RuntimeAccessSet(false));
         steps.oneAtATime(Where::runtimes, new RuntimeAccessSet(true));
     }
-
 }

@@ -64,7 +64,9 @@ record NodeEffects(Draft plan, PlanHosts hosts) {
     private List<Highlight> uncordons() {
         var repaired = StepId.REPAIR_ENDED.isAmong(plan.steps()) ? Repairs.toUncordon(plan.fleet()) : List.<Host>of();
         var calledOff = plan.steps().stream().filter(step -> runs("uncordon", step) && !runs("drain", step));
-        var names = Stream.concat(repaired.stream().map(Host::name), calledOff.map(PlannedStep::host)).distinct().toList();
+        var names = Stream.concat(repaired.stream().map(Host::name), calledOff.map(PlannedStep::host))
+                .distinct()
+                .toList();
         return names.isEmpty()
                 ? List.of()
                 : List.of(Effects.effect("uncordon", names, "uncordons " + hosts.counted(names, "node")));

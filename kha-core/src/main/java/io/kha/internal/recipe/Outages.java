@@ -34,8 +34,8 @@ public final class Outages {
         }
         if (StepId.REPAIR_DRAINED.isAmong(plan.steps())
                 && Repairs.toDrain(fleet).stream()
-                        .anyMatch(host ->
-                                Where.takingPods(cluster).contains(host) && isLastForItsPods(host, cluster))) {
+                        .anyMatch(
+                                host -> Where.takingPods(cluster).contains(host) && isLastForItsPods(host, cluster))) {
             felt.add(Outage.EVICTION);
         }
         if (felt.contains(Outage.APISERVER_RESTART) || felt.contains(Outage.RESTORE)) {

@@ -31,7 +31,9 @@ record RepairFirst(Draft plan, Fleet fleet) {
 
     static List<Problem> review(Draft plan) {
         // A restore stops the API anyway, and a rotation cannot leave a member out.
-        if (!Trait.JUDGES_HOSTS.isIn(plan.recipe()) || Trait.ENDS_RESTORE.isIn(plan.recipe()) || Availability.apiservers(plan.fleet()).isEmpty()) {
+        if (!Trait.JUDGES_HOSTS.isIn(plan.recipe())
+                || Trait.ENDS_RESTORE.isIn(plan.recipe())
+                || Availability.apiservers(plan.fleet()).isEmpty()) {
             return List.of();
         }
         var it = new RepairFirst(plan, plan.fleet());
@@ -39,16 +41,21 @@ record RepairFirst(Draft plan, Fleet fleet) {
         Availability.of(plan).stream()
                 .filter(disruption -> disruption.outage() == Outage.ETCD_RESTART)
                 .forEach(it::spareQuorum);
-        return Stream.concat(it.olderThanStored().stream(), it.openGate().stream()).toList();
+        return Stream.concat(it.olderThanStored().stream(), it.openGate().stream())
+                .toList();
     }
 
     /** A postponed step does not run its gates, and no other node may be drained before they have passed. */
     private Optional<Problem> openGate() {
         return Drains.ALL.stream()
                 .filter(drain -> PlannedFleet.postpones(fleet, drain.id()))
-                .flatMap(drain -> fleet.answering(fleet.cluster().hosts()).stream().filter(host -> !drain.openGates(fleet.seen(host), fleet).isEmpty()))
+                .flatMap(drain -> fleet.answering(fleet.cluster().hosts()).stream()
+                        .filter(host ->
+                                !drain.openGates(fleet.seen(host), fleet).isEmpty()))
                 .findFirst()
-                .filter(any -> plan.steps().stream().anyMatch(step -> !HostScript.subjects("drain", plan.ops().apply(step)).isEmpty()))
+                .filter(any -> plan.steps().stream().anyMatch(step -> !HostScript.subjects(
+                                "drain", plan.ops().apply(step))
+                        .isEmpty()))
                 .map(host -> Problem.error(
                         host.name(),
                         "the gates have not passed since this node's return, and the plan would drain another node without them",
@@ -65,8 +72,11 @@ record RepairFirst(Draft plan, Fleet fleet) {
         while (at > 0 && Trait.YIELDS_TO_JOINS.isOf(ahead.get(at - 1))) {
             at--;
         }
-        if (at < ahead.size() && planned.stream().skip(planned.indexOf(ahead.get(at))).anyMatch(Trait.JOINS::isOf)) {
-            plan.requests().moved().add(new Agenda.Move(StepId.SETTINGS_NOTED.id(), StepId.KUBEADM_JOIN.id(), ahead.get(at)));
+        if (at < ahead.size()
+                && planned.stream().skip(planned.indexOf(ahead.get(at))).anyMatch(Trait.JOINS::isOf)) {
+            plan.requests()
+                    .moved()
+                    .add(new Agenda.Move(StepId.SETTINGS_NOTED.id(), StepId.KUBEADM_JOIN.id(), ahead.get(at)));
         }
     }
 
@@ -75,14 +85,29 @@ record RepairFirst(Draft plan, Fleet fleet) {
         var away = members.stream().filter(member -> !fleet.answers(member)).toList();
         boolean betterLater = restart.alive() < restart.voters() || (restart.voters() == 2 && members.size() > 2);
         // The other steps wait for every member, also if the quorum could do without.
-        boolean needsAll = restart.stopsApi() || Stream.of(Drains.KUBELET, Drains.CONTAINERD, Drains.RUNTIME, Drains.KUBELET_STATE).noneMatch(drain -> drain.id().equals(restart.step()));
+        boolean needsAll = restart.stopsApi()
+                || Stream.of(Drains.KUBELET, Drains.CONTAINERD, Drains.RUNTIME, Drains.KUBELET_STATE)
+                        .noneMatch(drain -> drain.id().equals(restart.step()));
         if (!away.isEmpty() && needsAll) {
-            plan.postpone(restart.step(), "a restart of an etcd member needs all other members, but " + Repairs.absence(away, fleet.cluster()), Repairs.wayBack(away, fleet.cluster()));
+            plan.postpone(
+                    restart.step(),
+                    "a restart of an etcd member needs all other members, but "
+                            + Repairs.absence(away, fleet.cluster()),
+                    Repairs.wayBack(away, fleet.cluster()));
         } else if (restart.stopsApi() && betterLater) {
-            if (restart.step().equals(StepId.UPGRADE_CONTROL_PLANE.id()) && StepId.KUBEADM_JOIN_STACKED.isAmong(plan.steps())) {
+            if (restart.step().equals(StepId.UPGRADE_CONTROL_PLANE.id())
+                    && StepId.KUBEADM_JOIN_STACKED.isAmong(plan.steps())) {
                 joinBeforeUpgrade();
-            } else if (Stream.of(StepId.KUBEADM_JOIN_STACKED, StepId.STACKED_DEAD_MEMBERS, StepId.ETCD_JOINED, StepId.LEAVING_ETCD).anyMatch(step -> step.isAmong(plan.steps()))) {
-                plan.postpone(restart.step(), "a restart of an etcd member would stop the API until this plan has changed the members", "then apply " + Remedy.NEW_PLAN.in(fleet));
+            } else if (Stream.of(
+                            StepId.KUBEADM_JOIN_STACKED,
+                            StepId.STACKED_DEAD_MEMBERS,
+                            StepId.ETCD_JOINED,
+                            StepId.LEAVING_ETCD)
+                    .anyMatch(step -> step.isAmong(plan.steps()))) {
+                plan.postpone(
+                        restart.step(),
+                        "a restart of an etcd member would stop the API until this plan has changed the members",
+                        "then apply " + Remedy.NEW_PLAN.in(fleet));
             }
         }
     }
@@ -92,34 +117,47 @@ record RepairFirst(Draft plan, Fleet fleet) {
         var upgrade = StepId.UPGRADE_CONTROL_PLANE.id();
         storedVersion().ifPresent(stored -> {
             if (stored.equals(fleet.cluster().kubernetes())) {
-                plan.requests().moved().add(new Agenda.Move(StepId.SETTINGS_NOTED.id(), StepId.KUBEADM_KUBECTL_USERS.id(), upgrade));
+                plan.requests()
+                        .moved()
+                        .add(new Agenda.Move(StepId.SETTINGS_NOTED.id(), StepId.KUBEADM_KUBECTL_USERS.id(), upgrade));
             } else if (!Pending.hasBegun(fleet) && VersionSkew.running(fleet).equals(Optional.of(stored))) {
                 plan.postpone(
                         upgrade,
-                        "the upgrade would stop the API while etcd has only two members, and before the upgrade a master can join only with Kubernetes " + stored,
-                        "apply the definition with " + Remedy.SET_VERSION.in(fleet, stored) + " first, and upgrade afterwards");
+                        "the upgrade would stop the API while etcd has only two members, and before the upgrade a master can join only with Kubernetes "
+                                + stored,
+                        "apply the definition with " + Remedy.SET_VERSION.in(fleet, stored)
+                                + " first, and upgrade afterwards");
             }
         });
     }
 
     /** Only the ConfigMap tells of an upgrade if the one upgraded master is dead. */
     private Optional<Problem> olderThanStored() {
-        return plan.steps().stream().anyMatch(step -> Trait.JOINS.isOf(step.id())) && !Pending.upgradableMasters(fleet.cluster()).isEmpty()
+        return plan.steps().stream().anyMatch(step -> Trait.JOINS.isOf(step.id()))
+                        && !Pending.upgradableMasters(fleet.cluster()).isEmpty()
                 ? storedVersion()
-                        .filter(stored -> stored.minor() > fleet.cluster().kubernetes().minor())
+                        .filter(stored ->
+                                stored.minor() > fleet.cluster().kubernetes().minor())
                         .map(stored -> Problem.error(
                                 "kubernetes",
-                                "an upgrade to " + stored + " has begun, so no host can join with " + fleet.cluster().kubernetes(),
-                                "finish the upgrade with " + Remedy.SET_VERSION.in(fleet, stored) + "; or roll it back with " + Remedy.RESTORE.in(fleet)))
+                                "an upgrade to " + stored + " has begun, so no host can join with "
+                                        + fleet.cluster().kubernetes(),
+                                "finish the upgrade with " + Remedy.SET_VERSION.in(fleet, stored)
+                                        + "; or roll it back with " + Remedy.RESTORE.in(fleet)))
                 : Optional.empty();
     }
 
     private Optional<Version> storedVersion() {
         boolean asked = fleet.answers(Fleet.API)
-                && plan.recipe().placements().stream().anyMatch(it -> it.where().apply(fleet.cluster()).contains(Fleet.API));
+                && plan.recipe().placements().stream()
+                        .anyMatch(it -> it.where().apply(fleet.cluster()).contains(Fleet.API));
         return Known.asked(() -> asked ? ApiLists.object(fleet, KUBEADM) : Optional.<JsonNode>empty())
                 .flatMap(map -> map)
-                .flatMap(map -> YamlTrees.ifReadable(map.at("/data/ClusterConfiguration").asText()).stream().findFirst())
-                .flatMap(config -> KubeletSkew.version(config.path("kubernetesVersion").asText()));
+                .flatMap(map -> YamlTrees.ifReadable(
+                                map.at("/data/ClusterConfiguration").asText())
+                        .stream()
+                        .findFirst())
+                .flatMap(config ->
+                        KubeletSkew.version(config.path("kubernetesVersion").asText()));
     }
 }

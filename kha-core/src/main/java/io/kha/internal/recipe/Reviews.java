@@ -72,7 +72,10 @@ public final class Reviews {
     /** The problems by their topics. {@code refused} tells whether the plan has an error already. */
     public static List<Problem> of(Draft plan, Review ofOperation, boolean refused) {
         // The others judge the definition's edits, which a renewal leaves pending.
-        var reviews = new ArrayList<>(RenewalRecipe.is(plan.recipe()) ? List.of(new Review(Topic.DISRUPTION, Outages::warnings)) : OF_EVERY_PLAN);
+        var reviews = new ArrayList<>(
+                RenewalRecipe.is(plan.recipe())
+                        ? List.of(new Review(Topic.DISRUPTION, Outages::warnings))
+                        : OF_EVERY_PLAN);
         for (var placement : plan.recipe().placements()) {
             var step = placement.step();
             if ((step instanceof Reviewer ? step : STANDARD.get(step.id())) instanceof Reviewer reviewer) {

@@ -80,6 +80,12 @@ public final class StandardChecks {
 
     /** The parts of a status that need no Kubernetes API. */
     public static List<StatusPart> statusParts() {
-        return List.of(new OsPart(), new EtcdPart(), new TimerPart(), new VipPart(), new CertificatesPart(), new UnfinishedPart());
+        return List.of(
+                new OsPart(),
+                new EtcdPart(),
+                new TimerPart(),
+                new VipPart(),
+                new CertificatesPart(),
+                new UnfinishedPart());
     }
 }

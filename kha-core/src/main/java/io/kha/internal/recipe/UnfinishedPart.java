@@ -41,18 +41,29 @@ import java.util.stream.Stream;
 final class UnfinishedPart implements StatusPart {
     private record Marked(String kind, String what, List<Unfinished> markers) {}
 
-    private static final Marked UPGRADE = new Marked("upgrade", "the new version is not in place everywhere", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
-    private static final Marked RENEWAL = new Marked("renewal", "programs may still use their earlier certificates",
+    private static final Marked UPGRADE = new Marked(
+            "upgrade", "the new version is not in place everywhere", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
+    private static final Marked RENEWAL = new Marked(
+            "renewal",
+            "programs may still use their earlier certificates",
             List.of(KubeadmRenewed.UNFINISHED, NodeBack.AWAITED, ServingCertificate.UNREAD, RenewalRead.UNITS));
     private static final List<Marked> ALL = List.of(
             RENEWAL,
             UPGRADE,
-            new Marked("drain", "the node has not come back from its drain, and may be cordoned",
+            new Marked(
+                    "drain",
+                    "the node has not come back from its drain, and may be cordoned",
                     Drains.ALL.stream().flatMap(DrainingStep::markers).toList()),
-            new Marked("settings", "changed settings are not in force yet", Stream.concat(
-                    Stream.of(SettingGroup.values()).map(Unfinished::of),
-                    Stream.of(UnitProgram.values()).map(UnitsRestarted::marker)).toList()),
-            new Marked("encryption", "some Secrets may be unencrypted, or encrypted with an earlier key",
+            new Marked(
+                    "settings",
+                    "changed settings are not in force yet",
+                    Stream.concat(
+                                    Stream.of(SettingGroup.values()).map(Unfinished::of),
+                                    Stream.of(UnitProgram.values()).map(UnitsRestarted::marker))
+                            .toList()),
+            new Marked(
+                    "encryption",
+                    "some Secrets may be unencrypted, or encrypted with an earlier key",
                     List.of(EncryptionFile.REWRITE, EncryptionStage.KEYS.restart())));
 
     @Override
@@ -81,11 +92,14 @@ final class UnfinishedPart implements StatusPart {
         if (!restore.isEmpty()) {
             return; // any other command would be refused
         }
-        RotationNote.of(fleet).ifPresent(note -> status.unfinished("rotation", List.of(), note.state(), note.remedy(cluster)));
+        RotationNote.of(fleet)
+                .ifPresent(note -> status.unfinished("rotation", List.of(), note.state(), note.remedy(cluster)));
         var versions = VersionsCheck.running(fleet);
         for (var work : ALL) {
             var hosts = fleet.answering(cluster.hosts()).stream()
-                    .filter(host -> work.markers.stream().anyMatch(marker -> fleet.seen(host).get(marker.read()).exists())
+                    .filter(host -> work.markers.stream()
+                                    .anyMatch(marker ->
+                                            fleet.seen(host).get(marker.read()).exists())
                             || (work.equals(UPGRADE) && isBehind(fleet.seen(host), versions, cluster)))
                     .map(Host::name)
                     .toList();
@@ -94,8 +108,11 @@ final class UnfinishedPart implements StatusPart {
                 status.unfinished(work.kind, hosts, work.what, remedy);
             }
         }
-        History.of(fleet).newest().filter(last -> !last.ended()).ifPresent(last ->
-                status.unfinished("apply", List.of(), Highlights.named(last) + " has not ended", VersionsCheck.remedy(fleet)));
+        History.of(fleet)
+                .newest()
+                .filter(last -> !last.ended())
+                .ifPresent(last -> status.unfinished(
+                        "apply", List.of(), Highlights.named(last) + " has not ended", VersionsCheck.remedy(fleet)));
     }
 
     private static boolean isBehind(Seen seen, Map<Host, Version> controlPlanes, Cluster cluster) {

@@ -21,7 +21,8 @@ public final class RepairWaits {
 
     public static Op.AwaitCondition excusing(Op.AwaitCondition wait, Cluster cluster) {
         var nodes = cluster.outForRepair().stream()
-                .filter(host -> cluster.masters().contains(host) || cluster.workers().contains(host))
+                .filter(host ->
+                        cluster.masters().contains(host) || cluster.workers().contains(host))
                 .map(host -> NODE + host.name());
         var names = Lists.concat(wait.names(), nodes.toList());
         return new Op.AwaitCondition(

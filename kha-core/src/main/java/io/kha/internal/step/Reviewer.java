@@ -24,7 +24,12 @@ public interface Reviewer {
      * @param fleet the hosts without the plan's changes
      * @param ops the operations of a planned step
      */
-    record Draft(Recipe recipe, Fleet fleet, List<PlannedStep> steps, Function<PlannedStep, List<Op>> ops, Agenda.Requests requests) {
+    record Draft(
+            Recipe recipe,
+            Fleet fleet,
+            List<PlannedStep> steps,
+            Function<PlannedStep, List<Op>> ops,
+            Agenda.Requests requests) {
         /** Leaves a step to a later plan, as if it had decided {@link io.kha.step.Decision#postponed}. */
         public void postpone(String step, String what, String remedy) {
             requests.postponed().putIfAbsent(step, Problem.warning(Outcome.Cancelled.POSTPONED, what, remedy));

@@ -184,11 +184,12 @@ record ScriptCase(String script, String name, JsonNode data) {
     private HostScript call() {
         var call = HostScript.of(script).with(texts(data.path("arguments")));
         for (var library : texts(data.path("using"))) {
-            call = call.using(switch (library) {
-                case "reset-scope" -> ResetScope.FUNCTIONS;
-                case "reset" -> RebuildFiles.of(CLUSTER, false).wipe();
-                default -> ScriptText.of(library);
-            });
+            call = call.using(
+                    switch (library) {
+                        case "reset-scope" -> ResetScope.FUNCTIONS;
+                        case "reset" -> RebuildFiles.of(CLUSTER, false).wipe();
+                        default -> ScriptText.of(library);
+                    });
         }
         call = call.using(text("functions"));
         if (data.has("restarting")) {

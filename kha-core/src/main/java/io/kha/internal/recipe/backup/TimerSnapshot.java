@@ -48,16 +48,23 @@ public record TimerSnapshot(SnapshotName name, Host member) {
                 .lines()
                 .skip(seen.text(file("rotations").path()).lines().count())
                 .toList();
-        var kept = new Ownership(fleet).masters().stream()
-                .flatMap(master -> SnapshotName.on(fleet.seen(master)).stream().map(each -> Map.entry(master, each)))
-                .filter(each -> each.getValue().kind().equals(StepId.SNAPSHOT_ROTATION.withoutGroup())
-                        && !each.getValue().taken().isBefore(name.taken()))
-                .sorted(Comparator.comparing(each -> each.getValue().taken()))
-                .toList();
-        long rotations = Collections.frequency(since, TimerFiles.ROTATED) + RotationNote.of(fleet).stream().count();
+        var kept = new Ownership(fleet)
+                .masters().stream()
+                        .flatMap(master ->
+                                SnapshotName.on(fleet.seen(master)).stream().map(each -> Map.entry(master, each)))
+                        .filter(each -> each.getValue().kind().equals(StepId.SNAPSHOT_ROTATION.withoutGroup())
+                                && !each.getValue().taken().isBefore(name.taken()))
+                        .sorted(Comparator.comparing(each -> each.getValue().taken()))
+                        .toList();
+        long rotations = Collections.frequency(since, TimerFiles.ROTATED)
+                + RotationNote.of(fleet).stream().count();
         return rotations > 0
                         && since.stream().limit(1).allMatch(TimerFiles.ROTATED::equals)
-                        && kept.stream().map(each -> each.getValue().operation()).distinct().count() >= rotations
+                        && kept.stream()
+                                        .map(each -> each.getValue().operation())
+                                        .distinct()
+                                        .count()
+                                >= rotations
                 ? Optional.of(kept.get(0))
                 : Optional.empty();
     }
@@ -68,11 +75,13 @@ public record TimerSnapshot(SnapshotName name, Host member) {
         // Masters that an interrupted restore has wiped have only their keys.
         var master = !BackupContents.masters(fleet).isEmpty()
                 ? BackupContents.source(fleet)
-                : new Ownership(fleet).masters().stream()
-                        .map(fleet::seen)
-                        .findFirst()
-                        .orElseThrow(() -> refused(
-                                "it has no keys, and no master that answers has the cluster's: bring one back, or restore a backup"));
+                : new Ownership(fleet)
+                        .masters().stream()
+                                .map(fleet::seen)
+                                .findFirst()
+                                .orElseThrow(
+                                        () -> refused(
+                                                "it has no keys, and no master that answers has the cluster's: bring one back, or restore a backup"));
         var own = ClusterIdentity.of(seen.text(file("identity").path()), Stream.empty());
         var masters = ClusterIdentity.of(master);
         if (own.id().isEmpty() || !own.id().equals(masters.id())) {

@@ -142,11 +142,15 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
      * apply restarts it again only for an edit.
      */
     public List<Op> restartAsItIs(Seen seen) {
-        var uses = uses(seen, (path, file) -> seen.file(path).sha256().equals(file.content().sha256()));
+        var uses = uses(
+                seen,
+                (path, file) -> seen.file(path).sha256().equals(file.content().sha256()));
         if (program == UnitProgram.KUBELET) {
             uses.add(RuntimeReady.cgroupDriver(seen, cluster));
         }
-        var files = new TreeMap<>(service(ProgramsPlaced.path(program, cluster, inventory), NodeFlags.Found.NOTHING, uses).files());
+        var files =
+                new TreeMap<>(service(ProgramsPlaced.path(program, cluster, inventory), NodeFlags.Found.NOTHING, uses)
+                        .files());
         files.replaceAll((path, wanted) -> seen.text(path));
         var ops = new Service(program.unit(), files, List.of(), uses).started(seen, false);
         return isOff(seen) || (ops.isEmpty() && health().isWell(seen)) ? List.of() : Lists.with(ops, health().await());

@@ -87,7 +87,9 @@ public final class KubeconfigsWritten extends NamedStep {
 
     /** Writes all kubeconfigs of a host anew. */
     public static List<Op> all(Host host, Cluster cluster) {
-        return files(HostUnit.programs(host, cluster), host, cluster).stream().map(file -> write(file, cluster)).toList();
+        return files(HostUnit.programs(host, cluster), host, cluster).stream()
+                .map(file -> write(file, cluster))
+                .toList();
     }
 
     private static boolean isOutdated(File file, Seen seen) {

@@ -143,7 +143,8 @@ public final class CertificatesCheck extends NamedCheck {
                         host.name(),
                         "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
                         renewed
-                                ? renewal(fleet.cluster()) + "; kha renews expired certificates over SSH, and needs no running API for that"
+                                ? renewal(fleet.cluster())
+                                        + "; kha renews expired certificates over SSH, and needs no running API for that"
                                 : remedy(host, path, fleet.cluster())
                                         + (isEtcds(path)
                                                         && !fleet.cluster().etcdMembers().stream()
@@ -154,7 +155,9 @@ public final class CertificatesCheck extends NamedCheck {
     }
 
     static String renewal(Cluster cluster) {
-        return cluster.binaries().isPresent() || Release.of(cluster).isMaintained() ? Remedy.RENEW.applied(cluster) : "apply a plan";
+        return cluster.binaries().isPresent() || Release.of(cluster).isMaintained()
+                ? Remedy.RENEW.applied(cluster)
+                : "apply a plan";
     }
 
     private static Duration soon(Lifetime life) {

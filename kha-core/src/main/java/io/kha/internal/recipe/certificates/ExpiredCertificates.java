@@ -43,8 +43,12 @@ public final class ExpiredCertificates {
         }
         var others = symptoms.stream()
                 .filter(symptom -> !symptom.is(Sign.EXPIRED))
-                .map(symptom ->
-                        mayCause(symptom) ? symptom.worded(symptom.finding().what(), "the cause may be the expired certificates that " + CertificatesCheck.ID + " reports: " + CertificatesCheck.renewal(cluster) + " first, then verify again") : symptom);
+                .map(symptom -> mayCause(symptom)
+                        ? symptom.worded(
+                                symptom.finding().what(),
+                                "the cause may be the expired certificates that " + CertificatesCheck.ID + " reports: "
+                                        + CertificatesCheck.renewal(cluster) + " first, then verify again")
+                        : symptom);
         return Stream.concat(Stream.of(new Symptom(merged(), Sign.EXPIRED)), others)
                 .toList();
     }

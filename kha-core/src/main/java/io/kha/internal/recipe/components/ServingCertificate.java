@@ -121,7 +121,9 @@ public final class ServingCertificate {
         var has = seen.get(CERTIFICATE);
         var request = request(seen.host(), List.of(), fleet.cluster());
         return Roles.isNode(seen) && CaFiles.CLUSTER.isDue(has, request, fleet)
-                ? List.of(UNREAD.begin(), KubeletCertificates.issue("serving", FILE.path(), request.namedAs(has), seen.host(), fleet))
+                ? List.of(
+                        UNREAD.begin(),
+                        KubeletCertificates.issue("serving", FILE.path(), request.namedAs(has), seen.host(), fleet))
                 : List.of();
     }
 

@@ -47,8 +47,8 @@ public final class AbsentProxiesNoted extends FixedReadsStep {
             if (Collections.disjoint(known, masters)) {
                 return Decision.refused(
                         node.name(),
-                        Repairs.absence(List.of(node), cluster) + ", and its proxy knows only the masters " + String.join(", ", known)
-                                + ", of which none stays",
+                        Repairs.absence(List.of(node), cluster) + ", and its proxy knows only the masters "
+                                + String.join(", ", known) + ", of which none stays",
                         Repairs.wayBack(List.of(node), cluster));
             }
             if (!known.equals(masters)) {

@@ -73,13 +73,16 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
             return refusal.get();
         }
         var dead = new LinkedHashMap<String, Host>();
-        gone.stream().filter(host -> list.mayHave(host, cluster)).forEach(host -> dead.put(EtcdMembership.peer(host, cluster), host));
+        gone.stream()
+                .filter(host -> list.mayHave(host, cluster))
+                .forEach(host -> dead.put(EtcdMembership.peer(host, cluster), host));
         for (var master : bare) {
             var former = list.otherUrls().get(master.name());
             if (former != null && ReadyWorkloads.isReady(Repairs.node(master, fleet))) {
                 return Decision.refused(
                         master.name(),
-                        "the host at " + master.address() + " is bare, but a master of that name is Ready, with its etcd member at " + former,
+                        "the host at " + master.address()
+                                + " is bare, but a master of that name is Ready, with its etcd member at " + former,
                         "correct the address; or switch the former host off, and plan again after a minute");
             }
             Optional.ofNullable(former).ifPresent(url -> dead.putIfAbsent(url, master));
@@ -88,7 +91,9 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         return Decision.of(
                 "the members of " + dead.values() + " are dead",
-                dead.keySet().stream().flatMap(peer -> Stream.of(etcdctl.awaitHealthy(voters), etcdctl.change("remove", peer, voters)))
+                dead.keySet().stream()
+                        .flatMap(
+                                peer -> Stream.of(etcdctl.awaitHealthy(voters), etcdctl.change("remove", peer, voters)))
                         .toList());
     }
 

@@ -46,10 +46,13 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
             return Decision.satisfied();
         }
         if (staying.size() < cluster.etcdMembers().size()) {
-            var away = cluster.etcdMembers().stream().filter(host -> !staying.contains(host)).toList();
+            var away = cluster.etcdMembers().stream()
+                    .filter(host -> !staying.contains(host))
+                    .toList();
             return Decision.refused(
                     "etcd",
-                    "a member is to be removed, but " + Repairs.absence(away, cluster), SurvivingMembers.wayBack(fleet));
+                    "a member is to be removed, but " + Repairs.absence(away, cluster),
+                    SurvivingMembers.wayBack(fleet));
         }
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var ops = new ArrayList<Op>();

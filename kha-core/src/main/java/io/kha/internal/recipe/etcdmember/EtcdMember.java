@@ -291,7 +291,11 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     public Optional<Decision> strangers(Seen seen) {
         var strangers = membership(seen).strangers();
         if (!strangers.isEmpty() && membership(seen).forgotten(cluster).isEmpty()) {
-            return Optional.of(Decision.refused("etcd", "a member of etcd restarts only when these have left: " + strangers.values(), "apply " + Remedy.NEW_PLAN.in(cluster) + " with the change of hosts alone, and other edits afterwards"));
+            return Optional.of(Decision.refused(
+                    "etcd",
+                    "a member of etcd restarts only when these have left: " + strangers.values(),
+                    "apply " + Remedy.NEW_PLAN.in(cluster)
+                            + " with the change of hosts alone, and other edits afterwards"));
         }
         return strangers.isEmpty()
                 ? Optional.empty()

@@ -87,7 +87,9 @@ public record EtcdMembership(
 
     /** A peer URL of each member that votes. */
     public List<String> voters() {
-        return Lists.grouped(peers.keySet().stream().sorted().toList(), url -> peers.getOrDefault(url, "")).entrySet().stream()
+        return Lists.grouped(peers.keySet().stream().sorted().toList(), url -> peers.getOrDefault(url, ""))
+                .entrySet()
+                .stream()
                 .filter(member -> !learners.contains(new BigInteger(member.getKey(), 16).toString()))
                 .map(member -> member.getValue().get(0))
                 .toList();

@@ -62,7 +62,9 @@ public final class EtcdVersions {
                 : EtcdProgram.installsEtcd(seen, fleet)
                         ? first(OLD, seen.get(read(""))).map(old -> new Semver(old.group(2)))
                         : Optional.<Semver>empty();
-        return present.filter(old -> wanted(seen, fleet).filter(next -> next.getMinor() < old.getMinor()).isPresent());
+        return present.filter(old -> wanted(seen, fleet)
+                .filter(next -> next.getMinor() < old.getMinor())
+                .isPresent());
     }
 
     /**

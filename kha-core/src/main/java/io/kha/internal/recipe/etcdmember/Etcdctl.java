@@ -120,7 +120,8 @@ public record Etcdctl(Cluster cluster, List<String> program) {
     /** The peer URLs of the members that these operations remove. */
     public static List<String> removed(List<Op> ops) {
         return Lists.only(Op.Exec.class, ops).stream()
-                .filter(exec -> HostScript.subjects("etcd-member", List.of(exec)).contains("remove"))
+                .filter(exec ->
+                        HostScript.subjects("etcd-member", List.of(exec)).contains("remove"))
                 .map(exec -> exec.argv().get(exec.argv().size() - 1))
                 .toList();
     }

@@ -47,7 +47,8 @@ public final class SurvivingMembers {
             return Repairs.backOrForgotten(members, fleet);
         }
         var lost = 2 * fleet.answering(members).size() <= members.size()
-                && of(fleet).stream().noneMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)));
+                && of(fleet).stream()
+                        .noneMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)));
         return lost ? remedy(fleet) : Repairs.wayBackAmong(members, fleet);
     }
 
@@ -60,7 +61,9 @@ public final class SurvivingMembers {
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());
-        var silent = fleet.cluster().etcdMembers().stream().filter(host -> !fleet.answers(host)).toList();
+        var silent = fleet.cluster().etcdMembers().stream()
+                .filter(host -> !fleet.answers(host))
+                .toList();
         return (expired
                         ? "etcd's certificates have expired. If more than half of its members have their data, first apply the unchanged definition, which renews them; name dead hosts as absent: "
                                 + Remedy.PLAN_ABSENT.in(fleet)

@@ -118,8 +118,15 @@ public final class HostFacts extends NamedStep implements Reviewer {
     private static Optional<Decision> space(Seen seen, Cluster cluster) {
         return (isNew(seen) ? DiskSpace.ofNewHost(seen, cluster) : Optional.<Decision>empty())
                 .or(() -> DiskSpace.ofSystem(seen))
-                .map(full -> full instanceof Decision.Refused it && !isNew(seen) && cluster.masters().size() > 2 && cluster.masters().contains(seen.host())
-                        ? Decision.refused(it.where(), it.what(), it.remedy() + "; or name the master in " + Remedy.OUT_FOR_REPAIR.in(cluster) + " for now")
+                .map(full -> full instanceof Decision.Refused it
+                                && !isNew(seen)
+                                && cluster.masters().size() > 2
+                                && cluster.masters().contains(seen.host())
+                        ? Decision.refused(
+                                it.where(),
+                                it.what(),
+                                it.remedy() + "; or name the master in " + Remedy.OUT_FOR_REPAIR.in(cluster)
+                                        + " for now")
                         : full);
     }
 

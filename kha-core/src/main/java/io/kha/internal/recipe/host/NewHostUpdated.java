@@ -60,7 +60,6 @@ public final class NewHostUpdated extends NamedStep {
                 || Pending.hostUpdate(seen, fleet.cluster()).isPresent();
         if (!wanted
                 || seen.file(Notes.REBUILT).exists() // a restore updates no host that the cluster had
-
                 || seen.get(Roles.KUBELET).exists()
                 || seen.file(Notes.ETCD_FORMED).exists()) {
             return Decision.satisfied();

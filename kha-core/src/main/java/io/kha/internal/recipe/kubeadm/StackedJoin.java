@@ -38,7 +38,7 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
                 : Decision.refused(
                         "etcd",
                         "a member is to be added, but " + Repairs.absence(ControlPlane.away(fleet), fleet.cluster()),
- SurvivingMembers.wayBack(fleet));
+                        SurvivingMembers.wayBack(fleet));
     }
 
     @Override

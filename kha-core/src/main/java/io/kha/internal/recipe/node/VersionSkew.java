@@ -81,15 +81,18 @@ public final class VersionSkew {
         var from = Version.parse(has);
         var what = "the node has Kubernetes " + from + ", not " + to;
         if (from.minor() > to.minor()) {
-            return Optional.of(
-                    Decision.refused(
-                            name,
-                            what,
-                            !cluster.masters().contains(seen.host()) && running(fleet).filter(it -> it.minor() < from.minor()).isPresent()
-                                    ? "the masters were rolled back without this worker, so let it join anew after " + Remedy.RESET_HOSTS.in(fleet)
-                                    : "define " + from + " or a later version, as in " + Remedy.SET_VERSION.in(cluster, from)
-                                            + "; Kubernetes has no way back to an earlier minor version, except by restoring a backup or kept snapshot of that time: "
-                                            + Remedy.RESTORE.in(fleet)));
+            return Optional.of(Decision.refused(
+                    name,
+                    what,
+                    !cluster.masters().contains(seen.host())
+                                    && running(fleet)
+                                            .filter(it -> it.minor() < from.minor())
+                                            .isPresent()
+                            ? "the masters were rolled back without this worker, so let it join anew after "
+                                    + Remedy.RESET_HOSTS.in(fleet)
+                            : "define " + from + " or a later version, as in " + Remedy.SET_VERSION.in(cluster, from)
+                                    + "; Kubernetes has no way back to an earlier minor version, except by restoring a backup or kept snapshot of that time: "
+                                    + Remedy.RESTORE.in(fleet)));
         }
         if (!new Release(from).isMaintained()) {
             return Optional.of(Decision.refused(name, what, "define " + from + "; kha upgrades clusters from 1.15 on"));

@@ -29,9 +29,12 @@ public final class VersionsCheck extends NamedCheck {
     /** The version of each master's control plane. */
     public static Map<Host, Version> running(Fleet fleet) {
         var versions = new LinkedHashMap<Host, Version>();
-        Apiservers.existing(fleet).forEach(master -> versions.put(master, Pending.runningVersion(fleet.seen(master), fleet.cluster())
-                .flatMap(KubeletSkew::version)
-                .orElse(fleet.cluster().kubernetes())));
+        Apiservers.existing(fleet)
+                .forEach(master -> versions.put(
+                        master,
+                        Pending.runningVersion(fleet.seen(master), fleet.cluster())
+                                .flatMap(KubeletSkew::version)
+                                .orElse(fleet.cluster().kubernetes())));
         return versions;
     }
 
@@ -57,7 +60,8 @@ public final class VersionsCheck extends NamedCheck {
         var version = running(fleet).values().stream()
                 .max(Comparator.naturalOrder())
                 .filter(newest -> newest.minor() > fleet.cluster().kubernetes().minor());
-        return version.map(newest -> "set " + Remedy.SET_VERSION.in(fleet, newest) + ", and ").orElse("")
+        return version.map(newest -> "set " + Remedy.SET_VERSION.in(fleet, newest) + ", and ")
+                        .orElse("")
                 + Remedy.APPLY.applied(fleet.cluster());
     }
 

@@ -47,7 +47,8 @@ public final class ApiserverFilesPlaced extends NamedStep {
             if (foreign.isPresent()) {
                 return EncryptionFile.foreign(seen, foreign.get());
             }
-            if (!ControlPlane.allAnswer(fleet) && Roles.isMaster(seen)) { // once the file is there, the edit cannot be taken back
+            if (!ControlPlane.allAnswer(fleet)
+                    && Roles.isMaster(seen)) { // once the file is there, the edit cannot be taken back
                 return Repairs.refusal("turning encryption on needs all masters", ControlPlane.away(fleet), cluster);
             }
             if (EncryptionFile.isRewriteNoted(fleet)) { // a new master may outlive those that know

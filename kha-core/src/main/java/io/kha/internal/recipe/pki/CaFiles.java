@@ -102,16 +102,21 @@ public enum CaFiles {
     /** Whether this CA has issued a certificate for the request's subject, and it has expired or expires soon. */
     public boolean isDue(String leaf, LeafRequest request, Fleet fleet) {
         var before = fleet.cluster().pki().renewBefore();
-        return !leaf.isEmpty() && ControlPlane.existing(fleet)
-                .filter(master -> LeafCheck.isDue(leaf, request, fleet.seen(master).text(certificate()), fleet.now(), before))
-                .isPresent();
+        return !leaf.isEmpty()
+                && ControlPlane.existing(fleet)
+                        .filter(master -> LeafCheck.isDue(
+                                leaf, request, fleet.seen(master).text(certificate()), fleet.now(), before))
+                        .isPresent();
     }
 
     /** The given CA, unless the masters have another one, which a rotation has yet to replace. */
     private Optional<Authority> givenInUse(Fleet fleet) {
-        return given(fleet.cluster()).filter(it -> present(fleet).isEmpty()
-                || present(fleet).containsKey(Content.of(it.certificate()).sha256())
-                || present(fleet).containsKey(Content.of(read(it).certificate()).sha256()));
+        return given(fleet.cluster())
+                .filter(it -> present(fleet).isEmpty()
+                        || present(fleet)
+                                .containsKey(Content.of(it.certificate()).sha256())
+                        || present(fleet)
+                                .containsKey(Content.of(read(it).certificate()).sha256()));
     }
 
     /** Makes certificates with the kind of keys that the definition asks for. */

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /** The keys for Secrets on a master. */
 public final class EncryptionFile {
     public static final Read.File READ = Read.file(EncryptionConfig.PATH);
-    
+
     /** On every master until all Secrets are stored again. It is empty until then; the master that has done it writes so into its own. */
     public static final Unfinished REWRITE = new Unfinished("secrets");
 
@@ -63,7 +63,8 @@ public final class EncryptionFile {
     }
 
     public static boolean isRewriteNoted(Fleet fleet) {
-        return Apiservers.existing(fleet).stream().anyMatch(master -> fleet.seen(master).get(REWRITE.read()).exists());
+        return Apiservers.existing(fleet).stream()
+                .anyMatch(master -> fleet.seen(master).get(REWRITE.read()).exists());
     }
 
     /** Whether a running apiserver has other keys than the definition. */

@@ -98,7 +98,8 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep implements Re
         return Decision.change(
                 "the keys are missing",
                 NeededOps.written(KEY, "0600", fleet.cells().content(cell, k -> Content.of(k.privateKey()))),
-                NeededOps.written(PUBLIC, "0600", fleet.cells().content(cell, k -> Content.of(both.orElse(k.publicKey())))));
+                NeededOps.written(
+                        PUBLIC, "0600", fleet.cells().content(cell, k -> Content.of(both.orElse(k.publicKey())))));
     }
 
     private static Cell<ServiceAccountKeys> cell(Fleet fleet, Optional<Host> keeper) {

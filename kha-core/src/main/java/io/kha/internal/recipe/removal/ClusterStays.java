@@ -40,7 +40,8 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                 "leaving",
                 "no host that stays has " + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
                         + ", so the cluster would end with " + holding,
-                "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, " + Remedy.FORGET.in(fleet, holding));
+                "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, "
+                        + Remedy.FORGET.in(fleet, holding));
     }
 
     /** Where no host that stays tells which cluster is meant, any host of its name may have it. */

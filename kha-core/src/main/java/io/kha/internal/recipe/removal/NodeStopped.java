@@ -81,7 +81,8 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         var ops = new ArrayList<>(NeededOps.off(seen, Names.KUBELET));
         if (evicts(host, fleet)) {
             ops.addAll(0, StackedEtcd.leave(host, fleet));
-            if (!KubeletExpired.hasExpired(seen, fleet) && !isCutOff(seen, fleet)) { // a node drains itself, which the API would refuse
+            if (!KubeletExpired.hasExpired(seen, fleet)
+                    && !isCutOff(seen, fleet)) { // a node drains itself, which the API would refuse
                 ops.add(0, DrainingStep.drain(host, cluster));
                 ops.addAll(0, DrainGates.before(cluster));
             }
@@ -92,8 +93,12 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
     /** Whether a host that is reset cannot reach the API, as through a proxy that knows only former masters. */
     private boolean isCutOff(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var ask = Apiservers.get(Roles.KUBELET.path(), "https://" + cluster.endpoint().hostPort(), Release.of(cluster).previous().readiness());
-        return stepId == StepId.RESET_DRAINED && !seen.get(Read.passing(ask.toArray(String[]::new))).ok();
+        var ask = Apiservers.get(
+                Roles.KUBELET.path(),
+                "https://" + cluster.endpoint().hostPort(),
+                Release.of(cluster).previous().readiness());
+        return stepId == StepId.RESET_DRAINED
+                && !seen.get(Read.passing(ask.toArray(String[]::new))).ok();
     }
 
     /** Whether the node is drained. Otherwise its pods are deleted with the node. */
@@ -103,7 +108,10 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
 
     /** The gate between the drains of hosts that are taken out. */
     public static Step gate(StepId id, Function<Cluster, List<Host>> hosts) {
-        return DrainsPaced.ofRemoval(id, hosts, (host, fleet) -> evicts(host, fleet) && (id != StepId.RESET_PACED || fleet.answers(Fleet.API)));
+        return DrainsPaced.ofRemoval(
+                id,
+                hosts,
+                (host, fleet) -> evicts(host, fleet) && (id != StepId.RESET_PACED || fleet.answers(Fleet.API)));
     }
 
     @Override
@@ -114,7 +122,14 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         var evicted = new Workloads(fleet).evicted(id(), seen.host());
         var name = seen.host().name();
         return isCutOff(seen, fleet)
-                ? Lists.with(evicted, Loss.of(Loss.UNKNOWN, name, name, id(), "the node cannot reach the API, so its pods end without a drain"))
+                ? Lists.with(
+                        evicted,
+                        Loss.of(
+                                Loss.UNKNOWN,
+                                name,
+                                name,
+                                id(),
+                                "the node cannot reach the API, so its pods end without a drain"))
                 : evicted;
     }
 }

@@ -47,7 +47,8 @@ public final class ResetRecipe {
         return Optional.of(Problem.warning(
                         "reset",
                         "the Kubernetes API does not answer, so the hosts are not drained, and their Nodes stay",
-                        "if a host is not to join again, name it in " + Remedy.LEAVING.in(fleet) + " when the API is back"))
+                        "if a host is not to join again, name it in " + Remedy.LEAVING.in(fleet)
+                                + " when the API is back"))
                 .filter(any -> !fleet.answers(Fleet.API));
     }
 

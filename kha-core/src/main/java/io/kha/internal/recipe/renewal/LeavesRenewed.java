@@ -70,7 +70,8 @@ final class LeavesRenewed extends NamedStep implements MaintenanceStep {
                     ? OutsideAuthority.trouble(leaf, seen, fleet, cluster.pki().renewBefore())
                     : Optional.<String>empty();
             if (trouble.isPresent()) {
-                return Decision.refused(host.name(), leaf.certificate() + ": " + trouble.get(), OutsideAuthority.REMEDY);
+                return Decision.refused(
+                        host.name(), leaf.certificate() + ": " + trouble.get(), OutsideAuthority.REMEDY);
             }
             ops.addAll(leaf.extended(seen, fleet));
         }

@@ -47,7 +47,8 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
         var cluster = fleet.cluster();
         var foreign = Ownership.refusal(seen.host(), fleet);
         if (foreign.isPresent()) {
-            return Decision.refused(foreign.get().where(), foreign.get().what(), foreign.get().remedy());
+            return Decision.refused(
+                    foreign.get().where(), foreign.get().what(), foreign.get().remedy());
         }
         if (cluster.binaries().isEmpty() && !Release.of(cluster).isMaintained()) {
             return Decision.refused(
@@ -56,7 +57,8 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
                     "verify the cluster: the findings say how to renew each by hand");
         }
         boolean signs = OutsideAuthority.outside(cluster)
-                || CaFiles.of(cluster).stream().allMatch(ca -> ca.masterWithKey(fleet).isPresent());
+                || CaFiles.of(cluster).stream()
+                        .allMatch(ca -> ca.masterWithKey(fleet).isPresent());
         if (!signs || ControlPlane.existing(fleet).isEmpty()) {
             return Decision.refused(
                     "masters",

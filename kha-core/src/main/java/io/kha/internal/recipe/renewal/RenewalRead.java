@@ -85,8 +85,11 @@ public final class RenewalRead extends NamedStep implements BatchedStep, Disrupt
                 .flatMap(unit -> unit.restartAsItIs(seen).stream())
                 .toList();
         // An apiserver whose certificates have expired is down until its turn, which renews its kubeconfig.
-        Predicate<Host> down = master -> Expiry.passed(Stream.of(new Read.Certificates(Roles.ADMIN.path())), fleet.seen(master), fleet).isPresent()
-                || (master.equals(seen.host()) && !new UnitHealth(UnitProgram.APISERVER, master, fleet.cluster()).isWell(seen));
+        Predicate<Host> down =
+                master -> Expiry.passed(Stream.of(new Read.Certificates(Roles.ADMIN.path())), fleet.seen(master), fleet)
+                                .isPresent()
+                        || (master.equals(seen.host())
+                                && !new UnitHealth(UnitProgram.APISERVER, master, fleet.cluster()).isWell(seen));
         return Lists.concat(
                 KubeconfigsWritten.outdated(programs, seen, fleet.cluster()),
                 node || restarts.isEmpty() ? List.of() : Components.awaitOthers(seen, fleet, down),

@@ -55,11 +55,14 @@ public final class RenewalRecipe {
     private static Function<Cluster, List<Host>> with(List<String> leaving, Function<Cluster, List<Host>> hosts) {
         return cluster -> Lists.concat(
                 hosts.apply(cluster),
-                cluster.leaving().stream().filter(host -> leaving.contains(host.name())).toList());
+                cluster.leaving().stream()
+                        .filter(host -> leaving.contains(host.name()))
+                        .toList());
     }
 
     /** The programs that a host may run as units. The definition no longer tells the role of one that leaves. */
     static List<UnitProgram> programs(Host host, Cluster cluster) {
-        return HostUnit.programs(cluster.leaving().contains(host) ? cluster.masters().get(0) : host, cluster);
+        return HostUnit.programs(
+                cluster.leaving().contains(host) ? cluster.masters().get(0) : host, cluster);
     }
 }

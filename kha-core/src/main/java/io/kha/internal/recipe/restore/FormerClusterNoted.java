@@ -49,7 +49,8 @@ final class FormerClusterNoted extends NamedStep {
         var text = former.text();
         var ops = new ArrayList<Op>();
         // What an etcd has made anew in an emptied folder is nothing to go back to.
-        if (EtcdData.exists(seen, fleet.cluster()) && EtcdData.trouble(seen, fleet).isEmpty()) {
+        if (EtcdData.exists(seen, fleet.cluster())
+                && EtcdData.trouble(seen, fleet).isEmpty()) {
             ops.addAll(NeededOps.file(
                     seen, FormerCluster.copy("member", fleet.cluster()).path(), "0600", Content.of(text)));
         }

@@ -58,8 +58,15 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
                 Ownership.READS,
-                List.of(Misfits.WIPING, Restore.NOTE, RotationNote.READ, Pending.UPGRADE.read(), KubernetesPresent.KUBELET),
-                Lists.concat(ROTATION_MARKERS, BackupContents.PATHS).stream().map(Read::file).toList());
+                List.of(
+                        Misfits.WIPING,
+                        Restore.NOTE,
+                        RotationNote.READ,
+                        Pending.UPGRADE.read(),
+                        KubernetesPresent.KUBELET),
+                Lists.concat(ROTATION_MARKERS, BackupContents.PATHS).stream()
+                        .map(Read::file)
+                        .toList());
     }
 
     private Optional<String> reason(Seen seen, Fleet fleet) {
@@ -127,7 +134,8 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                         host,
                         host,
                         id(),
-                        "the host is wiped" + (fleet.cluster().leaving().contains(seen.host()) ? "" : " and joins again")
+                        "the host is wiped"
+                                + (fleet.cluster().leaving().contains(seen.host()) ? "" : " and joins again")
                                 + ", because " + why
                                 + ": its pods end without a drain, and their emptyDir volumes and node labels set by hand are lost"
                                 + (seen.file(Notes.ETCD_FORMED).exists()

@@ -65,7 +65,10 @@ record Misfits(Restore restore, Fleet fleet) {
         return fleet.cluster().masters().contains(seen.host())
                 ? RestoredKeys.differing(restore, seen, fleet.cluster()).stream()
                         .anyMatch(BackupContents.PATHS::contains)
-                : !restore.contents().identity().authorities().containsAll(new Ownership(fleet).of(seen.host()).authorities());
+                : !restore.contents()
+                        .identity()
+                        .authorities()
+                        .containsAll(new Ownership(fleet).of(seen.host()).authorities());
     }
 
     private Optional<String> ofMaster(Seen seen) {
@@ -76,11 +79,15 @@ record Misfits(Restore restore, Fleet fleet) {
                 // kubeadm upgrades etcd first, so the other manifests do not tell.
                 .or(() -> when(seen.get(Pending.UPGRADE.read()).exists(), "it is in the middle of an upgrade"))
                 .or(() -> when(
-                        cluster.etcd().isStacked() && joined != seen.get(StackedEtcd.MANIFEST).exists(),
+                        cluster.etcd().isStacked()
+                                && joined != seen.get(StackedEtcd.MANIFEST).exists(),
                         joined ? "it lacks etcd's static pod" : "kubeadm has not finished there"))
                 // Only a new control plane writes its endpoint into the restored objects.
                 .or(() -> when(
-                        joined && !restore.contents().endpoint().equals(cluster.endpoint().hostPort()),
+                        joined
+                                && !restore.contents()
+                                        .endpoint()
+                                        .equals(cluster.endpoint().hostPort()),
                         "the backup has another endpoint"));
     }
 

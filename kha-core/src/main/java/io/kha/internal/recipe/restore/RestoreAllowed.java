@@ -77,8 +77,9 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
         var list = EtcdMember.of(seen.host(), fleet).membership(seen);
         var urls = list.peers().entrySet().stream()
                 .filter(peer -> list.strangers().containsKey(peer.getValue()))
-                .filter(peer -> !rebuilds || Misfits.leaving(fleet).stream()
-                        .noneMatch(host -> EtcdMembership.peer(host, cluster).equals(peer.getKey())))
+                .filter(peer -> !rebuilds
+                        || Misfits.leaving(fleet).stream().noneMatch(host -> EtcdMembership.peer(host, cluster)
+                                .equals(peer.getKey())))
                 .map(peer -> peer.getKey()
                         .replaceFirst("\\d+$", String.valueOf(cluster.etcd().clientPort())))
                 .sorted()

@@ -84,8 +84,9 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         }
         var endpoint = cluster.endpoint().hostPort();
         if (!contents.endpoint().equals(endpoint)
-                && Apiservers.existing(now).stream()
-                        .anyMatch(master -> !new RunningSettings(now.seen(master), cluster).endpoint().equals(endpoint))) {
+                && Apiservers.existing(now).stream().anyMatch(master -> !new RunningSettings(now.seen(master), cluster)
+                        .endpoint()
+                        .equals(endpoint))) {
             differences.put("endpoint", "endpoint (" + contents.endpoint() + " -> " + endpoint + ")");
         }
         if (!differences.isEmpty()) {
@@ -117,7 +118,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                         "give the backup's authorities, or none");
             }
         }
-        }
+    }
 
     private void keysOnMasters(RestoreReasons reasons) {
         var now = PlannedFleet.advisory(fleet);
@@ -125,10 +126,13 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         var differing = new TreeMap<String, List<Host>>();
         for (var master : fleet.answering(fleet.cluster().masters())) {
             // A master that is known to be of the backup's cluster has got its keys with its rebuild.
-            boolean rebuilds = !ownership.of(master).mayBeUnrelatedTo(restore.contents().identity())
-                    && !OutsideAuthority.outside(fleet.cluster());
+            boolean rebuilds =
+                    !ownership.of(master).mayBeUnrelatedTo(restore.contents().identity())
+                            && !OutsideAuthority.outside(fleet.cluster());
             RestoredKeys.differing(restore, (rebuilds ? fleet : now).seen(master), fleet.cluster())
-                    .forEach(path -> differing.computeIfAbsent(path, any -> new ArrayList<>()).add(master));
+                    .forEach(path -> differing
+                            .computeIfAbsent(path, any -> new ArrayList<>())
+                            .add(master));
         }
         var keys = BackupContents.PATHS.stream().filter(differing::containsKey).toList();
         keys.forEach(differing::remove);

@@ -37,9 +37,18 @@ public final class RestoreRecipe {
 
     /** Maintenance waits for the next plan, so that no drain, gate or upgrade keeps a restore from ending. */
     private static final Set<StepId> MAINTENANCE = EnumSet.of(
-            StepId.UPGRADE_ADDONS, StepId.UPGRADE_ADDONS_SPARED, StepId.UPGRADE_CONTAINERD, StepId.UPGRADE_CONTROL_PLANE,
-            StepId.UPGRADE_DEAD_NODES, StepId.UPGRADE_HOST, StepId.UPGRADE_IMAGES, StepId.UPGRADE_KUBELET,
-            StepId.UPGRADE_KUBELET_FLAGS, StepId.UPGRADE_RUNTIME, StepId.RUNTIME_DOCKER_PROXY, StepId.STACKED_NEXT_ETCD,
+            StepId.UPGRADE_ADDONS,
+            StepId.UPGRADE_ADDONS_SPARED,
+            StepId.UPGRADE_CONTAINERD,
+            StepId.UPGRADE_CONTROL_PLANE,
+            StepId.UPGRADE_DEAD_NODES,
+            StepId.UPGRADE_HOST,
+            StepId.UPGRADE_IMAGES,
+            StepId.UPGRADE_KUBELET,
+            StepId.UPGRADE_KUBELET_FLAGS,
+            StepId.UPGRADE_RUNTIME,
+            StepId.RUNTIME_DOCKER_PROXY,
+            StepId.STACKED_NEXT_ETCD,
             StepId.DRAINS_ENDED);
 
     private RestoreRecipe() {}
@@ -48,7 +57,8 @@ public final class RestoreRecipe {
         var left = recipe;
         for (var placement : recipe.placements()) {
             var step = placement.step();
-            if (step instanceof MaintenanceStep && StepId.of(step.id()).filter(MAINTENANCE::contains).isPresent()) {
+            if (step instanceof MaintenanceStep
+                    && StepId.of(step.id()).filter(MAINTENANCE::contains).isPresent()) {
                 left = left.without(step.id());
             }
         }
@@ -103,16 +113,29 @@ public final class RestoreRecipe {
             case CLUSTER_FOUNDING, ETCD_UNDIVIDED, ETCD_QUORUM, SNAPSHOT_UPGRADE_AWAITED ->
                 restore.swaps() ? List.of() : List.of(placement);
             // The restored etcd has no leaving member, and the next plan drains and resets what is left of these hosts.
-            case MAINTENANCE_ALLOWED, LEAVING_CHECKED, LEAVING_DRAINED, LEAVING_PACED, LEAVING_NODES, LEAVING_ETCD, LEAVING_RESET, LEAVING_VIP ->
+            case MAINTENANCE_ALLOWED,
+                    LEAVING_CHECKED,
+                    LEAVING_DRAINED,
+                    LEAVING_PACED,
+                    LEAVING_NODES,
+                    LEAVING_ETCD,
+                    LEAVING_RESET,
+                    LEAVING_VIP ->
                 List.of(restore.backup().isPresent() ? on(cluster -> List.of(), placement.step()) : placement);
             case ETCD_DATA ->
                 List.of(
-                        on(Where.when(cluster -> replaces, Cluster::hosts), new RestoreAllowed(origin, restore.rebuilds())),
+                        on(
+                                Where.when(cluster -> replaces, Cluster::hosts),
+                                new RestoreAllowed(origin, restore.rebuilds())),
                         with(placement, new EtcdDataChecked(restore.swaps())));
             case ADDONS_BEFORE_NODES, ADDONS_INSTALLED ->
                 List.of(with(placement, AddonRecipe.inRestore(placement.step())));
             case CHARTS_RENDERED, CHARTS_OBJECTS_MOVED -> List.of(AddonRecipe.movingInRestore(placement));
-            case NODES_READY -> List.of(placement.step() instanceof NamedStep.Restoring own ? with(placement, own.inRestore()) : placement);
+            case NODES_READY ->
+                List.of(
+                        placement.step() instanceof NamedStep.Restoring own
+                                ? with(placement, own.inRestore())
+                                : placement);
             case HOST_FILES -> List.of(with(placement, new HostFilesPlaced(false)));
             case TIMER_SET -> List.of(with(placement, new TimerSet(false)));
             case TIMER_TRIED -> List.of(with(placement, new TimerTried(false)));

@@ -245,6 +245,8 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         return stage == Restore.Stage.SWAPPED && restore.kind() == Restore.Kind.RESTORE
                 ? Set.of(Outage.RESTORE)
-                : stage == Restore.Stage.SWAPPED && restore.kind() == Restore.Kind.UNDO ? Set.of(Outage.UNDO) : Set.of();
+                : stage == Restore.Stage.SWAPPED && restore.kind() == Restore.Kind.UNDO
+                        ? Set.of(Outage.UNDO)
+                        : Set.of();
     }
 }

@@ -30,8 +30,7 @@ import java.util.stream.Stream;
 
 /** The operations that change the data in a member's folder: for a restore, for undoing one, and for giving one up. */
 record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
-    static final FileState FOLDER =
-            new FileState(FileState.Kind.DIRECTORY, "0700", NeededOps.ROOT, 0, "", null, null);
+    static final FileState FOLDER = new FileState(FileState.Kind.DIRECTORY, "0700", NeededOps.ROOT, 0, "", null, null);
     static final String ETCDUTL = EtcdProgram.path("etcdutl", true);
 
     private String data() {

@@ -77,7 +77,9 @@ record RestoredKeys(Restore restore) implements Step {
     static List<String> differing(Restore restore, Seen master, Cluster cluster) {
         return files(restore, cluster).entrySet().stream()
                 .filter(file -> master.file(file.getKey()).exists()
-                        && !master.file(file.getKey()).sha256().equals(Content.of(file.getValue()).sha256()))
+                        && !master.file(file.getKey())
+                                .sha256()
+                                .equals(Content.of(file.getValue()).sha256()))
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -35,7 +35,8 @@ final class RestoredNodesDeleted extends FixedReadsStep {
         var kept = Stream.concat(Where.nodes(fleet.cluster()).stream(), fleet.cluster().leaving().stream())
                 .filter(host -> fleet.answers(host)
                         ? fleet.seen(host).get(Roles.KUBELET).exists()
-                        : restore.backup().isEmpty() || !fleet.cluster().leaving().contains(host))
+                        : restore.backup().isEmpty()
+                                || !fleet.cluster().leaving().contains(host))
                 .map(Host::name)
                 .toList();
         var defined = Where.nodes(fleet.cluster()).stream().map(Host::name).toList();
@@ -53,12 +54,9 @@ final class RestoredNodesDeleted extends FixedReadsStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var there = ApiLists.nodes(fleet);
-        return decide(
-                fleet,
-                there::containsKey,
-                name -> there.getOrDefault(name, MissingNode.getInstance())
-                        .at("/metadata/annotations")
-                        .has(DrainsPaced.CORDONED));
+        return decide(fleet, there::containsKey, name -> there.getOrDefault(name, MissingNode.getInstance())
+                .at("/metadata/annotations")
+                .has(DrainsPaced.CORDONED));
     }
 
     @Override
@@ -67,12 +65,18 @@ final class RestoredNodesDeleted extends FixedReadsStep {
     }
 
     private Decision decide(Fleet fleet, Predicate<String> exists, Predicate<String> cordoned) {
-        var deleted = lost(fleet).stream().filter(host -> exists.test(host.name())).map(NodesDeleted::deletion);
+        var deleted =
+                lost(fleet).stream().filter(host -> exists.test(host.name())).map(NodesDeleted::deletion);
         // The drain that the backup caught may have ended since, and then no host knows of it.
         var uncordoned = FormerCluster.nodes(fleet).stream()
                 .filter(host -> restore.kind() == Restore.Kind.RESTORE && cordoned.test(host.name()))
                 .map(host -> ApiLists.merge(
-                        "take kha's cordon away from " + host, ApiLists.node(host).path(), UNCORDON, ApiLists.NODES));
-        return Decision.of("the backup has nodes of lost hosts, or kha's cordons", Stream.concat(deleted, uncordoned).toList());
+                        "take kha's cordon away from " + host,
+                        ApiLists.node(host).path(),
+                        UNCORDON,
+                        ApiLists.NODES));
+        return Decision.of(
+                "the backup has nodes of lost hosts, or kha's cordons",
+                Stream.concat(deleted, uncordoned).toList());
     }
 }

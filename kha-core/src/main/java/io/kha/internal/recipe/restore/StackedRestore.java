@@ -24,6 +24,4 @@ final class StackedRestore {
                 .toList();
         return members.isEmpty() ? ControlPlane.firstMaster(fleet).stream().toList() : members;
     }
-
-    
 }

@@ -136,6 +136,7 @@ final class UndoObstacles {
     }
 
     private static String otherWay(Fleet fleet) {
-        return "go on with the restore, or restore another backup or the snapshot that a master kept before it, by " + Remedy.RESTORE.in(fleet);
+        return "go on with the restore, or restore another backup or the snapshot that a master kept before it, by "
+                + Remedy.RESTORE.in(fleet);
     }
 }

@@ -95,7 +95,8 @@ record RotatedKey(Rotation.Key key) {
 
     /** Whether a host has a CA or public key that is neither the old nor the new one of a running master. */
     boolean isForeign(Seen host, Seen master) {
-        if (!host.file(trusted()).isFile() || host.file(trusted()).sha256().equals(master.file(trusted()).sha256())) {
+        if (!host.file(trusted()).isFile()
+                || host.file(trusted()).sha256().equals(master.file(trusted()).sha256())) {
             return false;
         }
         var first = host.text(trusted()).split("-----END", 2)[0].strip();

@@ -180,15 +180,15 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         var cluster = fleet.cluster();
         var apply = "apply " + Remedy.NEW_PLAN.in(fleet);
         if (RotationNote.of(fleet).isEmpty()) {
-            var given = keys.stream()
-                    .flatMap(key -> CaFiles.of(key).stream())
-                    .anyMatch(ca -> ca.given(cluster).isPresent());
+            var given = keys.stream().flatMap(key -> CaFiles.of(key).stream()).anyMatch(ca -> ca.given(cluster)
+                    .isPresent());
             return "first " + apply + (given ? ", still without the new CA" : "");
         }
         return Apiservers.existing(fleet).stream()
                 .flatMap(master -> Pending.runningVersion(fleet.seen(master), cluster).stream())
                 .findFirst()
-                .map(version -> "set " + Remedy.SET_VERSION.in(fleet, version) + " until the rotation ends, and " + apply)
+                .map(version ->
+                        "set " + Remedy.SET_VERSION.in(fleet, version) + " until the rotation ends, and " + apply)
                 .orElse("first " + apply);
     }
 

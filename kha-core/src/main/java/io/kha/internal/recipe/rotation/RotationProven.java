@@ -56,7 +56,8 @@ record RotationProven(Rotation stage) implements Step {
     }
 
     private Stream<String> behind(RotatedKey key, Seen seen, Fleet fleet) {
-        // Older kubeadm gives a joining worker the bundle of cluster-info, in the first stage's order. Only a signer depends on the order.
+        // Older kubeadm gives a joining worker the bundle of cluster-info, in the first stage's order. Only a signer
+        // depends on the order.
         var orders = stage == Rotation.ISSUE_NEW && !fleet.cluster().masters().contains(seen.host())
                 ? List.of(stage, Rotation.TRUST_BOTH)
                 : List.of(stage);

@@ -88,9 +88,11 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
     private static Optional<Decision> silentNode(Fleet fleet) {
         return Where.nodes(fleet.cluster()).stream()
                 .filter(node -> fleet.cluster().serviceProxy().isKubeProxy() && !fleet.answers(node))
-                .filter(node -> !fleet.cluster().outForRepair().contains(node) || !ReadyWorkloads.isReady(Repairs.node(node, fleet)))
+                .filter(node -> !fleet.cluster().outForRepair().contains(node)
+                        || !ReadyWorkloads.isReady(Repairs.node(node, fleet)))
                 .findFirst()
-                .map(node -> Repairs.postponement("the restart of kube-proxy needs all nodes", List.of(node), fleet.cluster()));
+                .map(node -> Repairs.postponement(
+                        "the restart of kube-proxy needs all nodes", List.of(node), fleet.cluster()));
     }
 
     @Override

@@ -89,15 +89,17 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
     /** Whether an upgrade has yet to reach this master. kubeadm writes its manifests with the new version, which the apiserver must get first. */
     private static boolean isBehind(Seen seen, Fleet fleet) {
         return !Pending.upgradableMasters(fleet.cluster()).isEmpty()
-                && Pending.manifestVersion(PlannedFleet.advisory(fleet).seen(seen.host()), fleet.cluster()).isPresent();
+                && Pending.manifestVersion(PlannedFleet.advisory(fleet).seen(seen.host()), fleet.cluster())
+                        .isPresent();
     }
 
     private static List<SettingGroup> programs(List<SettingGroup> due, Seen seen, Fleet fleet) {
-        return (isBehind(seen, fleet) ? Lists.with(due, SettingGroup.APISERVER) : due).stream()
-                .map(group -> group == SettingGroup.CERTIFICATE_NAMES ? SettingGroup.APISERVER : group)
-                .distinct()
-                .sorted()
-                .toList();
+        return (isBehind(seen, fleet) ? Lists.with(due, SettingGroup.APISERVER) : due)
+                .stream()
+                        .map(group -> group == SettingGroup.CERTIFICATE_NAMES ? SettingGroup.APISERVER : group)
+                        .distinct()
+                        .sorted()
+                        .toList();
     }
 
     @Override
@@ -201,7 +203,9 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
             ops.add(script("set-names", seen, fleet.cluster().with(c -> c.kubeadm(k -> k.certSans(names))))
                     .attached(Duration.ofMinutes(3), Map.of()));
         }
-        var programs = programs(due, seen, fleet).stream().map(program -> "kube-" + program).toList();
+        var programs = programs(due, seen, fleet).stream()
+                .map(program -> "kube-" + program)
+                .toList();
         // kubeadm-config has to agree with the manifest of an apiserver that is left alone.
         Predicate<String> running = programs(due, seen, fleet).contains(SettingGroup.APISERVER)
                 ? flag -> true

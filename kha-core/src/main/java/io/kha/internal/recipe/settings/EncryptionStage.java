@@ -92,9 +92,13 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
                 switch (this) {
                     case KEYS -> keys(seen, fleet);
                     case FIRST -> first(seen, fleet);
-                    case REWRITTEN ->
-                        rewritten(seen, fleet);
-                    case ENDED -> Decision.of("the Secrets are stored again", isRewritten(fleet) ? NeededOps.removed(seen, REWRITE.read().path()) : List.of());
+                    case REWRITTEN -> rewritten(seen, fleet);
+                    case ENDED ->
+                        Decision.of(
+                                "the Secrets are stored again",
+                                isRewritten(fleet)
+                                        ? NeededOps.removed(seen, REWRITE.read().path())
+                                        : List.of());
                 };
         return decision instanceof Decision.Change && !ControlPlane.allAnswer(fleet)
                 ? ControlPlane.needsAll(fleet, "a change of encryption keys")
@@ -107,12 +111,17 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
             return Decision.of("the host joins after the Secrets are stored again", NeededOps.removed(seen, note));
         }
         return EncryptionFile.isRewriteNoted(fleet) && isFirstMaster(seen, fleet) && !isRewritten(fleet)
-                ? Decision.change("the first key has changed", rewrite(seen, fleet), NeededOps.written(note, "0644", Content.of("done\n")))
+                ? Decision.change(
+                        "the first key has changed",
+                        rewrite(seen, fleet),
+                        NeededOps.written(note, "0644", Content.of("done\n")))
                 : Decision.satisfied();
     }
 
     private static boolean isRewritten(Fleet fleet) {
-        return ControlPlane.existing(fleet).filter(first -> fleet.seen(first).get(REWRITE.read()).size() > 0).isPresent();
+        return ControlPlane.existing(fleet)
+                .filter(first -> fleet.seen(first).get(REWRITE.read()).size() > 0)
+                .isPresent();
     }
 
     private Decision keys(Seen seen, Fleet fleet) {

@@ -37,7 +37,9 @@ public final class SettingsNoted extends NamedStep implements MaintenanceStep {
                                 .map(fleet::seen)
                                 .filter(master -> SettingNotes.isNoted(group, master))
                                 .limit(1)
-                                .flatMap(master -> SettingNotes.write(group, atJoin(group, seen.host(), master, fleet), seen).stream()))
+                                .flatMap(master ->
+                                        SettingNotes.write(group, atJoin(group, seen.host(), master, fleet), seen)
+                                                .stream()))
                         .toList());
     }
 

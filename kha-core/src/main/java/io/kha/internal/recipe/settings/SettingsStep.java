@@ -140,7 +140,10 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
             return Decision.refused(
                     "kubernetes",
                     "the definition has another version together with " + reason,
-                    "apply the settings and the version one after the other" + VersionSkew.running(now).map(running -> ", first with " + Remedy.SET_VERSION.in(fleet, running)).orElse(""));
+                    "apply the settings and the version one after the other"
+                            + VersionSkew.running(now)
+                                    .map(running -> ", first with " + Remedy.SET_VERSION.in(fleet, running))
+                                    .orElse(""));
         }
         // A kubelet's flags are in none of the ConfigMaps that the masters share.
         if (!ControlPlane.allAnswer(fleet) && !due.equals(List.of(SettingGroup.KUBELET_FLAGS))) {

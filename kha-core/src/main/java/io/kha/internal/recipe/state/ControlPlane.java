@@ -49,7 +49,9 @@ public final class ControlPlane {
     }
 
     public static List<Host> away(Fleet fleet) {
-        return fleet.cluster().masters().stream().filter(master -> !fleet.answers(master)).toList();
+        return fleet.cluster().masters().stream()
+                .filter(master -> !fleet.answers(master))
+                .toList();
     }
 
     /** Postpones work that would leave a master behind. */

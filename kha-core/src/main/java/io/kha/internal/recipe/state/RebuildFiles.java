@@ -35,7 +35,13 @@ import java.util.stream.Stream;
  */
 public record RebuildFiles(List<String> files, List<String> marked, String member) implements CommandNote.Wipe {
     private static final List<String> SPARED = List.of(
-            "/etc/kubernetes/*", "/etc/kha", Names.SYSCTL, Names.SYSCTL_LAST, Names.MODULES, Names.NETWORK_MANAGER, Names.NETWORK_MANAGER_HOOK);
+            "/etc/kubernetes/*",
+            "/etc/kha",
+            Names.SYSCTL,
+            Names.SYSCTL_LAST,
+            Names.MODULES,
+            Names.NETWORK_MANAGER,
+            Names.NETWORK_MANAGER_HOOK);
 
     /** Certificates are kept where kha cannot issue them again. */
     public static RebuildFiles of(Cluster cluster, boolean keepsCertificates) {
@@ -43,11 +49,15 @@ public record RebuildFiles(List<String> files, List<String> marked, String membe
         files.removeAll(SPARED);
         files.addAll(in("/etc/kha/", "apiservers etcd.env keepalived* nginx.conf"));
         files.addAll(in("/etc/kubernetes/", "admin.conf super-admin.conf bootstrap-kubelet.conf kha-* pki/rotation"));
-        files.addAll(in("/etc/kubernetes/manifests/", "etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml"));
+        files.addAll(in(
+                "/etc/kubernetes/manifests/",
+                "etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml"));
         Stream.of(UnitProgram.values()).map(UnitProgram::kubeconfig).forEach(files::add);
         var pairs = Lists.concat(
                 Stream.of(UnitProgram.values()).map(UnitProgram::pair).toList(),
-                in(PkiFiles.FOLDER, "admin apiserver-*-client front-proxy-client etcd/server etcd/peer etcd/healthcheck-client"));
+                in(
+                        PkiFiles.FOLDER,
+                        "admin apiserver-*-client front-proxy-client etcd/server etcd/peer etcd/healthcheck-client"));
         if (!keepsCertificates) {
             pairs.forEach(pair -> files.addAll(List.of(pair + PkiFiles.CERTIFICATE, pair + PkiFiles.KEY)));
         }
@@ -82,7 +92,9 @@ public record RebuildFiles(List<String> files, List<String> marked, String membe
         var gone = Pattern.compile(Lists.concat(
                                 files,
                                 ResetFiles.UNITS,
-                                ResetFiles.UNITS.stream().map(unit -> unit + ".d").toList(),
+                                ResetFiles.UNITS.stream()
+                                        .map(unit -> unit + ".d")
+                                        .toList(),
                                 ResetFiles.LINKS,
                                 marked,
                                 List.of(member, "/var/lib/kubelet/*", Notes.ETCD_FORMED, Notes.KUBELET_ASKED))

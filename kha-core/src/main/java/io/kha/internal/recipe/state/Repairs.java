@@ -28,7 +28,8 @@ public final class Repairs {
     public static Decision.Refused refusal(String need, List<Host> out, Cluster cluster) {
         return new Decision.Refused(
                 among(out, cluster).isEmpty() ? out.get(0).name() : "outForRepair",
-                need + ", but " + absence(out, cluster), wayBack(out, cluster));
+                need + ", but " + absence(out, cluster),
+                wayBack(out, cluster));
     }
 
     /** Postpones work that cannot do without these hosts. */
@@ -45,7 +46,8 @@ public final class Repairs {
 
     /** The remedy for hosts that are out for repair, or do not answer. */
     public static String wayBack(List<Host> away, Cluster cluster) {
-        return back(away, cluster) + "; if that cannot be done, move " + Lists.few(away.stream().map(Host::name).toList()) + " to " + Remedy.LEAVING.in(cluster)
+        return back(away, cluster) + "; if that cannot be done, move "
+                + Lists.few(away.stream().map(Host::name).toList()) + " to " + Remedy.LEAVING.in(cluster)
                 + (away.stream().anyMatch(cluster.masters()::contains) ? " and " + Remedy.ADD_MASTER.in(cluster) : "");
     }
 
@@ -66,7 +68,8 @@ public final class Repairs {
 
     private static String back(List<Host> away, Cluster cluster) {
         return Lists.few(away.stream()
-                .map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH).in(cluster, host.name()))
+                .map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH)
+                        .in(cluster, host.name()))
                 .toList());
     }
 

@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
  * @param lines each a word and a path
  */
 public record ResetScope(Host host, List<String> lines) {
-    public static final String FUNCTIONS = ResetFiles.arrays(ResetFiles.DATA, ResetFiles.FILES, Notes.OF_THE_CLUSTER) + ScriptText.of("reset-scope");
+    public static final String FUNCTIONS =
+            ResetFiles.arrays(ResetFiles.DATA, ResetFiles.FILES, Notes.OF_THE_CLUSTER) + ScriptText.of("reset-scope");
 
     private static final String SURVEY = "set -euo pipefail; export LC_ALL=C\n" + FUNCTIONS + "survey \"$1\"";
 
@@ -37,7 +38,12 @@ public record ResetScope(Host host, List<String> lines) {
     }
 
     private static Read.Command read(Cluster cluster, String functions) {
-        var argv = List.of("bash", "-c", SURVEY.replace(FUNCTIONS, functions), "reset-scope", cluster.etcd().dataDir());
+        var argv = List.of(
+                "bash",
+                "-c",
+                SURVEY.replace(FUNCTIONS, functions),
+                "reset-scope",
+                cluster.etcd().dataDir());
         return new Read.Command(argv, Duration.ofMinutes(3)); // its work grows with the mounts
     }
 
@@ -48,7 +54,8 @@ public record ResetScope(Host host, List<String> lines) {
     /** The same for a reset with other lists of files. */
     public static ResetScope of(Seen seen, Cluster cluster, String functions) {
         return new ResetScope(
-                seen.host(), CommandOutput.of(seen, read(cluster, functions)).lines().toList());
+                seen.host(),
+                CommandOutput.of(seen, read(cluster, functions)).lines().toList());
     }
 
     /** The paths of one kind; empty if there are none. */

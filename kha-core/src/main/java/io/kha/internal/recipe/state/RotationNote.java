@@ -99,7 +99,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         var out = cluster.outForRepair().stream().map(Host::name).toList();
         return (out.isEmpty()
                         ? ""
-                        : Remedy.END_REPAIR.in(cluster, String.join(", ", out)) + ", apply " + Remedy.NEW_PLAN.in(cluster) + ", and ")
+                        : Remedy.END_REPAIR.in(cluster, String.join(", ", out)) + ", apply "
+                                + Remedy.NEW_PLAN.in(cluster) + ", and ")
                 + Remedy.ROTATE_STAGE.applied(cluster, next());
     }
 

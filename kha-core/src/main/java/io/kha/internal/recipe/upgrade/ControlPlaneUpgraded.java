@@ -59,7 +59,9 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
-        return cluster.etcd().isStacked() ? Set.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART) : Set.of(Outage.APISERVER_RESTART);
+        return cluster.etcd().isStacked()
+                ? Set.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART)
+                : Set.of(Outage.APISERVER_RESTART);
     }
 
     @Override
@@ -87,7 +89,8 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         var first = Apiservers.existing(fleet).stream()
                 .takeWhile(master -> !master.equals(seen.host()))
                 // A master that has joined since has the version already, and has not run `kubeadm upgrade apply`.
-                .noneMatch(master -> fleet.seen(master).get(AddonsUpgraded.DUE.read()).exists());
+                .noneMatch(master ->
+                        fleet.seen(master).get(AddonsUpgraded.DUE.read()).exists());
         var changed = new ArrayList<Read<?>>(Pending.MANIFESTS);
         changed.addAll(KubeadmRenewed.CHANGED);
         changed.addAll(AddonScripts.CHANGED); // older releases write them anew

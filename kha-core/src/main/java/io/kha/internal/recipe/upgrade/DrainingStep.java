@@ -114,8 +114,8 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
         var ops = new ArrayList<>(work(seen, fleet));
         if (Roles.isNode(seen)) {
             if (needsDrain(seen, fleet)) {
- ops.add(0, drain(host, cluster));
-}
+                ops.add(0, drain(host, cluster));
+            }
             if (cluster.binaries().isEmpty()) {
                 ops.add(KubeletRuns.STAYS_UP);
             }
@@ -194,18 +194,24 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         var outages = EnumSet.noneOf(Outage.class);
         boolean drains = !HostScript.subjects("drain", ops).isEmpty();
-        boolean restarts = ops.stream().anyMatch(op -> op instanceof Op.Unit || (op instanceof Op.Exec exec && HostScript.effect(exec).isPresent()));
+        boolean restarts = ops.stream()
+                .anyMatch(op -> op instanceof Op.Unit
+                        || (op instanceof Op.Exec exec
+                                && HostScript.effect(exec).isPresent()));
         if (!restarts) {
             return outages;
         }
         if (cluster.masters().contains(host)) {
             outages.add(Outage.APISERVER_RESTART);
         }
-        if (drains && (Where.takingPods(cluster).contains(host) || cluster.workers().isEmpty())) {
+        if (drains
+                && (Where.takingPods(cluster).contains(host)
+                        || cluster.workers().isEmpty())) {
             outages.add(Outage.EVICTION);
         }
         boolean inContainer = cluster.etcd().isStacked() || cluster.etcd().containers(cluster.runtime());
-        if (cluster.etcdMembers().contains(host) && (inContainer || !HostScript.subjects(Reboot.SCRIPT, ops).isEmpty())) {
+        if (cluster.etcdMembers().contains(host)
+                && (inContainer || !HostScript.subjects(Reboot.SCRIPT, ops).isEmpty())) {
             outages.add(Outage.ETCD_RESTART);
         }
         return outages;

@@ -191,7 +191,8 @@ public final class KubeletStateRenewed extends DrainingStep {
     /** Any restart in this step deletes the kubelet's state, which running pods need. */
     @Override
     boolean needsDrain(Seen seen, Fleet fleet) {
-        return super.needsDrain(seen, fleet) || (hasBegun(seen) && setting(fleet.cluster()).decide(seen, fleet) instanceof Decision.Change);
+        return super.needsDrain(seen, fleet)
+                || (hasBegun(seen) && setting(fleet.cluster()).decide(seen, fleet) instanceof Decision.Change);
     }
 
     /** The settings stay due until the node is back, so that a run which goes on decides as the first did. */

@@ -75,9 +75,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
 
     @Override
     public Review review() {
-        return new Review(
-                Topic.DISRUPTION,
-                plan -> Lists.concat(DrainGates.missingNamespaces(plan), forecast(plan)));
+        return new Review(Topic.DISRUPTION, plan -> Lists.concat(DrainGates.missingNamespaces(plan), forecast(plan)));
     }
 
     /** A drain that cannot end refuses a plan. If the plan also repairs the cluster, only the drains wait. */
@@ -85,11 +83,14 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
         var problems = PlannedDrains.forecast(plan);
         var planned = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
         if (planned.stream().anyMatch(Trait.JOINS::isOf)
-                || Stream.of(StepId.STACKED_DEAD_MEMBERS, StepId.KUBEADM_RENEWED).map(StepId::id).anyMatch(planned::contains)) {
+                || Stream.of(StepId.STACKED_DEAD_MEMBERS, StepId.KUBEADM_RENEWED)
+                        .map(StepId::id)
+                        .anyMatch(planned::contains)) {
             problems.stream()
                     .filter(problem -> problem.severity() == Problem.Severity.ERROR)
                     .findFirst()
-                    .ifPresent(error -> steps.forEach(drain -> plan.postpone(drain.id(), error.where() + ": " + error.what(), error.remedy())));
+                    .ifPresent(error -> steps.forEach(
+                            drain -> plan.postpone(drain.id(), error.where() + ": " + error.what(), error.remedy())));
         }
         return problems;
     }

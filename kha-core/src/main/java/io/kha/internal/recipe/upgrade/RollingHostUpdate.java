@@ -35,7 +35,9 @@ public final class RollingHostUpdate extends DrainingStep {
         }
         // The plan itself counts the members that are absent or leaving.
         var member = EtcdMember.of(seen.host(), fleet);
-        return member.membership(seen).forgotten(fleet.cluster()).isEmpty() ? super.decide(seen, fleet) : member.strangers(seen).orElseThrow();
+        return member.membership(seen).forgotten(fleet.cluster()).isEmpty()
+                ? super.decide(seen, fleet)
+                : member.strangers(seen).orElseThrow();
     }
 
     @Override

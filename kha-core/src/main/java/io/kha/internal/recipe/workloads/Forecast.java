@@ -186,8 +186,7 @@ final class Forecast {
                     evicted,
                     true,
                     "it never allows an eviction",
-                    "give the application more replicas, or " + Remedy.ALLOW_EVICTION.in(cluster) + ": "
-                            + kubectl));
+                    "give the application more replicas, or " + Remedy.ALLOW_EVICTION.in(cluster) + ": " + kubectl));
         }
         var lost = evicted.stream()
                 .filter(pod -> pod.ready && (pod.isBare() || unplaced.containsKey(pod)))
@@ -229,8 +228,8 @@ final class Forecast {
                 && !resolvable.contains(name)
                 && Budgets.isSettled(budget)
                 && evicted.stream().allMatch(Pod::isPredictable);
-        var what = "the PodDisruptionBudget " + name + (certain ? " will" : " may")
-                + " block the drain of " + Lists.few(nodes(evicted)) + ": " + why;
+        var what = "the PodDisruptionBudget " + name + (certain ? " will" : " may") + " block the drain of "
+                + Lists.few(nodes(evicted)) + ": " + why;
         // A refusal would keep a host in the middle of its work.
         return certain && !drains.resumes()
                 ? Problem.error(

@@ -64,7 +64,8 @@ public record PlannedDrains(
                     .filter(node -> !node.at("/metadata/annotations").has(NodeRoles.REPAIR_CORDON))
                     .filter(node -> !out.contains(ApiLists.name(node)))
                     .toList();
-            return new Forecast(cluster, of(plan, lists.get(0)), inService, lists.get(1), lists.get(2), scheduled(fleet))
+            return new Forecast(
+                            cluster, of(plan, lists.get(0)), inService, lists.get(1), lists.get(2), scheduled(fleet))
                     .problems(lists.get(3), lists.get(4));
         } catch (UnknownRead u) {
             if (u.why() == UnknownRead.Why.UNASKED) {
@@ -131,7 +132,8 @@ public record PlannedDrains(
         if (joins) { // new nodes from binaries start before all drains
             plan.steps().stream()
                     .dropWhile(step -> cluster.binaries().isEmpty() && !Trait.JOINS.isOf(step.id()))
-                    .forEach(step -> changedFirst.addAll(HostScript.subjects("drain", plan.ops().apply(step))));
+                    .forEach(step -> changedFirst.addAll(
+                            HostScript.subjects("drain", plan.ops().apply(step))));
         }
         return new PlannedDrains(returning, going, changedFirst, !hosts.keySet().containsAll(names), resumes);
     }

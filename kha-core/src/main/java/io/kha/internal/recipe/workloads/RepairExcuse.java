@@ -56,7 +56,8 @@ public final class RepairExcuse {
     /** The owners count too, because the controller's name leaves out a Job's time stamp. */
     private static boolean belongsTo(JsonNode pod, String workload) {
         var owners = Lists.stream(pod.at("/metadata/ownerReferences"))
-                .map(owner -> owner.path("kind").asText() + "/" + owner.path("name").asText());
+                .map(owner ->
+                        owner.path("kind").asText() + "/" + owner.path("name").asText());
         return Stream.concat(ReadyWorkloads.controller(pod).stream(), owners).anyMatch(workload::equals);
     }
 

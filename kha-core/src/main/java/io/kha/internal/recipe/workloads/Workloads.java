@@ -137,7 +137,8 @@ public record Workloads(Fleet fleet) {
                 || (!safe.equals("false")
                         && (volume.at("/emptyDir/medium").asText().equals("Memory")
                                 || Stream.of(listed)
-                                        .anyMatch(name -> name.equals(volume.path("name").textValue()))));
+                                        .anyMatch(name ->
+                                                name.equals(volume.path("name").textValue()))));
     }
 
     private static boolean hasEmptyDir(JsonNode pod) {

@@ -327,7 +327,6 @@ public final class Units {
         return text;
     }
 
-
     /** The unit file and its drop-ins; null when there is no unit file. */
     @Nullable
     public String definition(String name) {
@@ -345,5 +344,4 @@ public final class Units {
             enablements.clear();
         }
     }
-
 }

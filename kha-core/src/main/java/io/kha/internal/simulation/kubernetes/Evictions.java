@@ -53,7 +53,8 @@ public final class Evictions {
                         .filter(budget -> Budgets.selects(budget.at("/spec/selector"), pod))
                         .map(budget -> budget.deepCopy().<JsonNode>set("status", status(objects, budget)))
                         .filter(budget -> Selectors.has(pod, "Ready") || Budgets.keepsUnready(budget))
-                        .allMatch(budget -> budget.at("/status/disruptionsAllowed").asInt() > 0);
+                        .allMatch(budget ->
+                                budget.at("/status/disruptionsAllowed").asInt() > 0);
     }
 
     /** Gives each budget its status. */

@@ -116,12 +116,8 @@ final class HostScripts implements Program {
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
             case "rotate-joined" -> new ChangeScripts(host).rotateJoined(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();
-            case "pull-images",
-                    "rotate-tokens",
-                    "restart-pod",
-                    "node-moved",
-                    "restore-watchers",
-                    "rewrite-secrets" -> ApiServers.objects(host); // these only need the API
+            case "pull-images", "rotate-tokens", "restart-pod", "node-moved", "restore-watchers", "rewrite-secrets" ->
+                ApiServers.objects(host); // these only need the API
             case "reboot-if-needed" -> reboot(host);
             case "sysctl-back" -> HostParts.of(host).kernel.setBack(arguments);
             case "restore-config" -> new ChangeScripts(host).restoreConfig(input, arguments.get(1));
@@ -165,7 +161,8 @@ final class HostScripts implements Program {
                 };
         return pods.stream()
                 .filter(Restarts.BOTH::contains)
-                .filter(pod -> host.file(StaticPods.FOLDER + "/" + pod + ".yaml").exists())
+                .filter(pod ->
+                        host.file(StaticPods.FOLDER + "/" + pod + ".yaml").exists())
                 .toList();
     }
 

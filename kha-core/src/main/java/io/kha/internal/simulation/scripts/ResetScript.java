@@ -71,10 +71,15 @@ final class ResetScript {
         if (!host.file(kept + "/pki").exists()) {
             host.below(PkiFiles.USUAL).stream()
                     .filter(path -> host.file(path).isFile())
-                    .forEach(path -> host.write(path.replace("/etc/kubernetes", kept), "0600", "root:root", host.text(path).getBytes(StandardCharsets.UTF_8)));
+                    .forEach(path -> host.write(
+                            path.replace("/etc/kubernetes", kept),
+                            "0600",
+                            "root:root",
+                            host.text(path).getBytes(StandardCharsets.UTF_8)));
         }
         Lists.concat(host.below("/root"), host.below("/home")).stream()
-                .filter(path -> path.endsWith("/.kube/config") && host.text(path).equals(host.text(Kubeconfig.ADMIN)))
+                .filter(path ->
+                        path.endsWith("/.kube/config") && host.text(path).equals(host.text(Kubeconfig.ADMIN)))
                 .forEach(host::delete);
         var files = Matches.of(Pattern.compile("(?m)^(?:own_files|notes)=\\((.*)\\)$"), script)
                 .flatMap(words -> Stream.of(words.replace("'", "").split(" ", -1)));
@@ -129,8 +134,7 @@ final class ResetScript {
         return patterns.stream()
                 .flatMap(pattern -> pattern.contains("*")
                         ? host.below(pattern.substring(0, pattern.lastIndexOf('/'))).stream()
-                                .filter(path ->
-                                        path.matches(ResetFiles.regex(pattern)))
+                                .filter(path -> path.matches(ResetFiles.regex(pattern)))
                         : Stream.of(pattern));
     }
 

@@ -157,7 +157,8 @@ public final class SimulatedApi extends BatchingConnection {
                 return answer.status() == 0 ? new ArrayList<>(List.of(answer.body())) : new ArrayList<>();
             }
             var list = verbs().get(op.path()).body();
-            return new ArrayList<>(ClusterApi.lacking(op, list, this::body).orElseGet(() -> ApiVerbs.lacking(Json.read(list), op)));
+            return new ArrayList<>(
+                    ClusterApi.lacking(op, list, this::body).orElseGet(() -> ApiVerbs.lacking(Json.read(list), op)));
         } catch (TransportException e) {
             return List.of(String.valueOf(e.getMessage()));
         }

@@ -31,8 +31,8 @@ final class GivenWorkloads {
     private final List<JsonNode> budgets = new ArrayList<>();
     private final List<JsonNode> services = new ArrayList<>();
     boolean autoscaled;
-    Cluster cluster = Cluster.of(
-            "prod", c -> c.kubernetes("1.36.4").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
+    Cluster cluster =
+            Cluster.of("prod", c -> c.kubernetes("1.36.4").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
 
     static ObjectNode json(String text) {
         try {

@@ -61,8 +61,15 @@ class RepairExcuseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"StatefulSet,,,true", "Deployment,Recreate,,true", "Deployment,RollingUpdate,,false", "Job,,,true", "Job,,Failed,false"})
-    void aPodThatCannotEndOnThatNodeExcusesOnlyWhatWaitsForIt(String kind, String strategy, String condition, boolean excused) {
+    @CsvSource({
+        "StatefulSet,,,true",
+        "Deployment,Recreate,,true",
+        "Deployment,RollingUpdate,,false",
+        "Job,,,true",
+        "Job,,Failed,false"
+    })
+    void aPodThatCannotEndOnThatNodeExcusesOnlyWhatWaitsForIt(
+            String kind, String strategy, String condition, boolean excused) {
         var pod = given.pod("db", "out", "1", "");
         pod.withObject("/metadata").put("deletionTimestamp", "2026-01-01T00:00:00Z");
         pod.withObject("/metadata/ownerReferences/0").put("kind", kind);

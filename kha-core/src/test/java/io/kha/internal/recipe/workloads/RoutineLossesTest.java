@@ -46,7 +46,9 @@ class RoutineLossesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"host", "etcd-data", "encryption-key", "snapshots", "volume", "network", "unknown", "unexplained"})
+    @ValueSource(
+            strings = {"host", "etcd-data", "encryption-key", "snapshots", "volume", "network", "unknown", "unexplained"
+            })
     void someKindsAreNeverAccepted(String kind) {
         assertFalse(Loss.of(kind, "m1", "m1", "", "").isAcceptable());
         var refusal = assertThrows(KhaException.class, () -> Loss.accepting(List.of(kind)));

@@ -50,10 +50,12 @@ final class ManifestsReady extends ApiStep {
                 Optional.of(RepairWaits.excusing(
                         Wait.rolledOut(desired.name() + " has rolled out", desired.path(), limit), cluster));
             case "batch/v1 Job" ->
-                Optional.of(cluster.outForRepair().isEmpty()
-                        ? Wait.has(desired.name() + " is complete", desired.path(), "Complete", limit)
-                        : RepairWaits.excusing(
-                                Wait.rolledOut(desired.name() + " is complete", desired.path(), limit), cluster));
+                Optional.of(
+                        cluster.outForRepair().isEmpty()
+                                ? Wait.has(desired.name() + " is complete", desired.path(), "Complete", limit)
+                                : RepairWaits.excusing(
+                                        Wait.rolledOut(desired.name() + " is complete", desired.path(), limit),
+                                        cluster));
             case "apiregistration.k8s.io/v1 APIService" ->
                 Optional.of(Wait.has(desired.name() + " is available", desired.path(), "Available", limit));
             default -> Optional.empty();
@@ -83,7 +85,9 @@ final class ManifestsReady extends ApiStep {
         return await(item, Duration.ZERO, fleet.cluster())
                 .flatMap(wait -> Doc.object(api, item.assumed().path()).flatMap(object -> {
                     var list = "{\"kind\":\"" + item.kind() + "List\",\"items\":[" + object + "]}";
-                    return ClusterApi.lacking(wait, list, get).orElseGet(() -> Wait.lacking(wait, List.of(object))).stream()
+                    return ClusterApi.lacking(wait, list, get)
+                            .orElseGet(() -> Wait.lacking(wait, List.of(object)))
+                            .stream()
                             .findFirst()
                             .map(line -> item.assumed().name() + line.substring(line.indexOf(':')));
                 }));
@@ -107,10 +111,12 @@ final class ManifestsReady extends ApiStep {
         var waits = new ArrayList<Op>();
         var items = cache.of(fleet.cluster()).of(addon.name());
         for (var item : items) {
-            lack(item, seen, fleet).filter(lack -> !isExcused(item, items, seen, fleet)).ifPresent(lack -> {
-                lacks.add(lack);
-                waits.add(await(item, addon.timeout(), fleet.cluster()).orElseThrow());
-            });
+            lack(item, seen, fleet)
+                    .filter(lack -> !isExcused(item, items, seen, fleet))
+                    .ifPresent(lack -> {
+                        lacks.add(lack);
+                        waits.add(await(item, addon.timeout(), fleet.cluster()).orElseThrow());
+                    });
         }
         return Decision.of(String.join("; ", lacks), waits);
     }

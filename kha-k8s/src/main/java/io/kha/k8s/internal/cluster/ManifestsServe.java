@@ -36,7 +36,8 @@ final class ManifestsServe extends ApiCheck {
                 .map(item -> item.foreign() ? item.discovery() : item.assumed().path())
                 .distinct()
                 .toList();
-        return Lists.concat(objects, RepairWaits.reads(cluster).stream().map(Read.Api::path).toList());
+        return Lists.concat(
+                objects, RepairWaits.reads(cluster).stream().map(Read.Api::path).toList());
     }
 
     @Override

@@ -82,7 +82,9 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
         boolean upgradeWaits = PlannedFleet.postpones(fleet, StepId.UPGRADE_KUBELET.id());
         for (var host : fleet.answering(nodes(fleet.cluster()))) {
             var own = ready.get(host.name());
-            var refusal = own == null ? otherName(host, byAddress, fleet) : otherVersion(host, own, fleet.cluster()).filter(any -> !upgradeWaits && !anyVersion);
+            var refusal = own == null
+                    ? otherName(host, byAddress, fleet)
+                    : otherVersion(host, own, fleet.cluster()).filter(any -> !upgradeWaits && !anyVersion);
             if (refusal.isPresent()) {
                 return refusal.get();
             }
