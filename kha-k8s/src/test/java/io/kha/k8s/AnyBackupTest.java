@@ -155,18 +155,18 @@ class AnyBackupTest {
         fleet.host("w1").write("/var/lib/kubelet/pods/web/data", "kept");
         fleet.host("m1").write("/etc/kubernetes/cloud.conf", "kept");
 
-        restores(kha.restore(define(c -> c.kubernetes(OLD)), backup), "m1 m3 m4 w2");
+        restores(kha.restore(define(c -> c.kubernetes(OLD)), backup), "w2 m1 m3 m4");
         define(c -> c.leaving(List.of()));
         isAsDefined(false);
         assertEquals("kept", fleet.host("w1").text("/var/lib/kubelet/pods/web/data"));
         assertEquals("kept", fleet.host("m1").text("/etc/kubernetes/cloud.conf"));
         says(fleet.host("m4").below("/var/lib/kha/restore-kept"), "/member/kha-identity");
 
-        var present = kha.snapshots(cluster).stream()
-                .filter(it -> it.name().contains("restore"))
-                .findFirst()
-                .orElseThrow();
-        restores(kha.restore(define(c -> c.kubernetes(NEW)), present), "m1 m3 m4");
+        var present = kha.snapshots(cluster).stream().filter(it -> it.name().contains("restore")).findFirst().orElseThrow();
+        var forward = kha.restore(define(c -> c.kubernetes(NEW)), present);
+        says(forward.problems(), "all masters are wiped");
+        says(forward.problems(), "has rebuilt w2");
+        restores(forward, "m1 m3 m4");
         assertTrue(fleet.ask("GET", MAPS + "/later", "", "").found());
     }
 
@@ -211,6 +211,8 @@ class AnyBackupTest {
         stopAt("m2", "kubeadm upgrade", kha.plan(upgraded));
         stopAt("m2", "script rebuild", kha.restore(cluster, backup));
         says(kha.plan(upgraded).errors(), "a restore was begun");
+        fleet.host("m3").stop("kubelet.service");
+        says(kha.restore(cluster, backup).problems(), "keeps no snapshot");
         restores(kha.restore(cluster, backup), "m2");
         isAsDefined(false);
     }
@@ -237,6 +239,7 @@ class AnyBackupTest {
         build();
         var backup = backUp();
         apply(c -> c.kubernetes("1.33.5"));
+        says(kha.restore(cluster.with(c -> c.kubernetes(NEW)), backup).errors().get(0).remedy(), "1.33.5");
         restores(kha.restore(cluster, backup), "");
         isAsDefined(false);
         says(get("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy"), "v1.33.5");
@@ -252,9 +255,10 @@ class AnyBackupTest {
         var snapshot = kha.snapshots(cluster).get(0);
         backUp();
         var ca = fleet.host("w1").text("/etc/kubernetes/pki/ca.crt");
-        Stream.of(Rotation.values()).limit(stages).forEach(stage -> kha.apply(
-                        kha.rotate(cluster, stage, Rotation.Key.values()))
-                .orThrow());
+        Stream.of(Rotation.values())
+                .limit(stages)
+                .forEach(stage -> kha.apply(kha.rotate(cluster, stage, Rotation.Key.values())).orThrow());
+        stopAt("m1", "pki/ca.crt", kha.restore(cluster, snapshot));
         stopAt("m1", "restore-prepare", kha.restore(cluster, snapshot));
         restores(kha.restore(cluster, snapshot), "");
         isAsDefined(false);
@@ -278,9 +282,8 @@ class AnyBackupTest {
         });
         build();
         var backup = backUp();
-        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values()))
-                .orThrow();
-        restores(kha.restore(cluster, backup), "m1 w1");
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values())).orThrow();
+        restores(kha.restore(cluster, backup), "w1 m1");
         isAsDefined(false);
     }
 
@@ -296,6 +299,23 @@ class AnyBackupTest {
         cluster = then;
         restores(kha.restore(cluster, backup), "m5");
         isAsDefined(false);
+    }
+
+    @Test
+    void aRollBackIsGivenUpAfterAWorkersFailedWipe_butNotWithTheOldVersionOnWipedMasters() {
+        define(c -> c.masters(hosts("m1")).etcd(Etcd.external(e -> e.members(hosts("m5")))));
+        var then = cluster;
+        build();
+        var backup = backUp();
+        says(kha.restore(then.with(c -> c.masters(hosts("m4")).leaving(hosts("m1"))), backup).errors(), "only leaving masters");
+        apply(c -> c.kubernetes(NEW));
+        stopAt("w1", "script rebuild", kha.restore(then, backup));
+        assertTrue(fleet.ask("GET", MAPS + "/later", "", "").found());
+        kha.apply(kha.undoRestore(cluster)).orThrow();
+        assertFalse(fleet.host("w1").file("/var/lib/kha/restore-wiping").exists());
+
+        stopAt("m5", "restore-prepare", kha.restore(then, backup));
+        says(kha.undoRestore(then).errors(), "the former data is of Kubernetes " + NEW);
     }
 
     @Test

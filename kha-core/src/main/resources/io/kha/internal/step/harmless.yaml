@@ -43,7 +43,7 @@
     images/mirrors-used, runtime/access, runtime/access-changed, runtime/docker-proxy, runtime/settings, runtime/settings-used,
     kubernetes/packages, etcd/guarded, endpoint/absent-proxies, hardening/modes-released, hardening/undone, settings/kubelet-state,
     charts/helm-removed, runtime/programs, upgrade/runtime, upgrade/containerd, upgrade/host, upgrade/kubelet]
-  ops: [remove /var/lib/kha/reset-begun, remove /var/lib/kha/pinned-images, remove /var/lib/kha/containerd-restart, remove /var/lib/kha/containerd-unread,
+  ops: [remove /var/lib/kha/reset-begun, remove /var/lib/kha/restore-wiping, remove /var/lib/kha/pinned-images, remove /var/lib/kha/containerd-restart, remove /var/lib/kha/containerd-unread,
     remove /var/lib/kha/settings/*,
     remove /etc/kha/*, remove /etc/*/kha-*, remove /etc/*-kha*, remove /usr/local/lib/kha/helm]
 - why: only kha's own lines change, or a line that keeps Kubernetes from running; the host's own bridge, and its containerd's
@@ -231,7 +231,7 @@
   ops: [script reset, script sysctl-back, script docker-bridge, run rm -rf /etc/kubernetes/files/*, write *, remove *] # system.files
 - why: named
   steps: [restore/rebuilt]
-  ops: [script rebuild, write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*, remove /var/lib/kha/restore-wiping, remove /var/lib/kha/rotation-*]
+  ops: [script rebuild, write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*, remove /var/lib/kha/restore-wiping, remove /var/lib/kha/rotation*]
 - why: named
   steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
   ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,

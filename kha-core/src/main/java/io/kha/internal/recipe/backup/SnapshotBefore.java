@@ -52,8 +52,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
     /** How long a snapshot serves an operation that has not changed anything yet. */
     private static final Duration FRESH = Duration.ofHours(1);
 
-    /** Upgrades within this time count as stages of one, whose first snapshot stays. */
-    private static final Duration STAGES = Duration.ofDays(30);
+    /** The stages of an upgrade take one run, or some maintenance windows. The first snapshot within each time stays. */
+    private static final List<Duration> STAGES = List.of(Duration.ofDays(1), Duration.ofDays(30));
 
     private static final FreeSpace SPACE = new FreeSpace("/var/lib/kha");
 
@@ -260,10 +260,10 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
     private List<SnapshotName> outdated(String operation, Seen master, Instant now) {
         var all = SnapshotName.on(master);
         var attempts = all.stream().filter(name -> isAttempt(name, operation)).toList();
-        var wayBack = all.stream()
+        var wayBack = STAGES.stream().flatMap(time -> all.stream()
                 .filter(name -> name.kind().equals(StepId.SNAPSHOT_UPGRADE.withoutGroup())
-                        && name.taken().plus(STAGES).isAfter(now))
-                .limit(1);
+                        && name.taken().plus(time).isAfter(now))
+                .limit(1));
         var spared = Stream.of(attempts.stream().limit(1), all.stream().filter(occasion::needs), wayBack)
                 .flatMap(names -> names)
                 .toList();

@@ -42,7 +42,7 @@ public final class HostClaim extends NamedStep {
                 HostFiles.READ,
                 Roles.KUBELET,
                 Read.file(Roles.ADMIN.path())));
-        reads.add(Read.file(Notes.RESET_BEGUN));
+        reads.addAll(List.of(Read.file(Notes.RESET_BEGUN), Read.file(Notes.RESTORE_WIPING)));
         reads.addAll(Ownership.READS);
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(Read.file(Notes.ETCD_FORMED));
@@ -95,6 +95,9 @@ public final class HostClaim extends NamedStep {
         }
         var ops = new ArrayList<Op>(NeededOps.file(seen, Notes.CLUSTER, "0644", Content.of(ours)));
         ops.addAll(NeededOps.removed(seen, Notes.RESET_BEGUN));
+        if (!restoring) { // or a later restore would wipe the host that this plan takes back
+            ops.addAll(NeededOps.removed(seen, Notes.RESTORE_WIPING));
+        }
         var reason = ops.isEmpty()
                 ? "network links of an earlier cluster are still there"
                 : "the host is not marked as part of this cluster yet";

@@ -4,6 +4,7 @@ import io.kha.Cni;
 import io.kha.Host;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.KnownNetworks;
 import io.kha.internal.recipe.state.Roles;
@@ -75,7 +76,7 @@ public final class OtherNetworks {
                 || ofMasters(fleet).contains(path)); // a second network of the cluster, such as Multus
         return others.isEmpty()
                         || !isInstalled(fleet)
-                        || (claimed && ControlPlane.existing(fleet).isPresent())
+                        || (claimed && (ControlPlane.existing(fleet).isPresent() || seen.file(Notes.REBUILT).exists()))
                 ? Optional.empty()
                 : Optional.of(Decision.refused(
                         seen.host().name(),

@@ -26,7 +26,7 @@ public final class ResetLosses {
 
     /** The reads for {@link #wiped}. */
     static List<Read<?>> reads(Cluster cluster) {
-        return Lists.with(MEMBER, EtcdFolder.read(cluster), SNAPSHOTS, TimerFiles.FOLDERS);
+        return Lists.with(MEMBER, EtcdFolder.read(cluster), SNAPSHOTS, TimerFiles.FOLDERS, Read.file(Notes.REBUILT));
     }
 
     static List<Loss> wiped(String step, Seen seen, Fleet fleet) {
@@ -38,6 +38,9 @@ public final class ResetLosses {
         }
         if (seen.get(SNAPSHOTS).exists()) {
             including.add("the snapshots in " + SNAPSHOTS.path());
+        }
+        if (seen.file(Notes.REBUILT).exists()) {
+            including.add("the data and keys that restores kept in " + Notes.REBUILT);
         }
         TimerFiles.folders(seen).stream()
                 .filter(folder -> !folder.startsWith(Notes.SNAPSHOTS + "/"))

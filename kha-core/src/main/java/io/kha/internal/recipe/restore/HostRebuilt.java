@@ -1,24 +1,34 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Host;
 import io.kha.Loss;
+import io.kha.Problem;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubectlUsers;
+import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.RebuildFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -40,7 +50,7 @@ import java.util.stream.Stream;
  * Wipes a host that does not fit the backup, so that the later steps take it for a new one. Its etcd data and keys are put aside. A master
  * has keys at every moment, by which a restore that is run again knows its cluster.
  */
-final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructive {
+final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructive, Reviewer {
     /** The next rotation would skip the stages that these name. */
     private static final List<String> ROTATION_MARKERS =
             EnumSet.range(StepId.STAGE_CLUSTER_CA, StepId.STAGE_TIMER).stream()
@@ -67,6 +77,57 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                 Lists.concat(ROTATION_MARKERS, BackupContents.PATHS).stream()
                         .map(Read::file)
                         .toList());
+    }
+
+    /** Workers come first: one whose volumes stay mounted must not stop a restore that has wiped the masters. */
+    @Override
+    public List<Group> groups(List<Host> hosts, Cluster cluster) {
+        var central = Lists.concat(Where.mastersAndEtcd(cluster), cluster.leaving());
+        return Stream.of(false, true)
+                .map(last -> hosts.stream().filter(host -> central.contains(host) == last).toList())
+                .filter(group -> !group.isEmpty())
+                .map(group -> new Group(group, group.size()))
+                .toList();
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.RESET, plan -> Known.orElse(() -> warnings(plan.fleet()), List.of()));
+    }
+
+    private List<Problem> warnings(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var wiped = fleet.answering(Where.withLeaving(cluster)).stream()
+                .filter(host -> reason(fleet.seen(host), fleet).isPresent())
+                .toList();
+        var all = new ArrayList<Problem>();
+        var masters = Apiservers.existing(fleet);
+        if (!masters.isEmpty() && wiped.containsAll(masters)) {
+            all.add(Problem.warning(
+                    "restore",
+                    "all masters are wiped before they get the packages and images of Kubernetes " + cluster.kubernetes(),
+                    "check that the hosts can still get these, because the API is away until then"));
+        }
+        if (EtcdMember.healthyAmong(cluster.etcdMembers(), fleet).isEmpty()) {
+            wiped.stream()
+                    .filter(host -> fleet.seen(host).file(Notes.ETCD_FORMED).exists())
+                    .limit(1)
+                    .forEach(host -> all.add(Problem.warning(
+                            "restore",
+                            "etcd has no quorum, so this plan keeps no snapshot of the present data, and kha cannot restore from " + Notes.REBUILT,
+                            "if you may need that data and have no copy, first save it by " + Remedy.BACKUP_FROM.in(cluster, host))));
+        }
+        var rejoined = FormerCluster.nodes(fleet).stream()
+                .filter(host -> !wiped.contains(host) && fleet.seen(host).file(Notes.REBUILT).exists())
+                .map(Host::name)
+                .toList();
+        if (!rejoined.isEmpty() && cluster.network().kind() != Cni.Kind.BRIDGE) {
+            all.add(Problem.warning(
+                    "restore",
+                    "an earlier restore has rebuilt " + Lists.few(rejoined) + ", which may have other pod subnets since",
+                    "if the backup is older than that restore, reboot these nodes afterwards"));
+        }
+        return all;
     }
 
     private Optional<String> reason(Seen seen, Fleet fleet) {
@@ -96,9 +157,14 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         } else if (!OutsideAuthority.outside(cluster)) {
             ops.addAll(NeededOps.removed(seen, BackupContents.PATHS.toArray(String[]::new)));
         }
+        // Until the keys are whole, this note leads a timer's snapshot to those from before the rotation.
+        if (RotationNote.of(seen).isPresent()) {
+            ops.add(new Op.Remove(Notes.ROTATION));
+        }
         ops.add(new Op.Remove(Misfits.WIPING.path()));
         return ResetScope.of(seen, cluster, files.functions())
                 .refusal()
+                .or(() -> EtcdData.foreign(seen, cluster))
                 .orElseGet(() -> Decision.change(reason.get(), ops));
     }
 

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
@@ -79,7 +80,7 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
         long having = progress.members().stream()
                 .filter(seen -> seen.file(Notes.ETCD_FORMED).exists())
                 .count();
-        if (2 * having <= progress.members().size()) {
+        if (2 * having <= progress.members().size() || Known.orElse(() -> ControlPlane.existing(fleet).isEmpty(), false)) {
             return Optional.of(Problem.error(
                     "etcd",
                     "a restore was begun and has not ended",

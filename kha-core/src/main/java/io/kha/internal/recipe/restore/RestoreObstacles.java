@@ -8,6 +8,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
@@ -34,6 +35,15 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         missing(reasons);
         definition(reasons);
         keysOnMasters(reasons);
+        var now = PlannedFleet.advisory(fleet);
+        var only = fleet.cluster().leaving().stream()
+                .filter(host -> Ownership.hasName(host, now) && Roles.isMaster(now.seen(host)))
+                .toList();
+        if (restore.swaps() && !only.isEmpty() && ownership.masters().isEmpty()) {
+            reasons.add(
+                    "only leaving masters have the cluster, so none could keep its present data: " + only,
+                    "keep one of them among the masters, or switch them off");
+        }
         return reasons.refusal("backup", "the backup cannot be restored");
     }
 
@@ -89,10 +99,12 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                         .equals(endpoint))) {
             differences.put("endpoint", "endpoint (" + contents.endpoint() + " -> " + endpoint + ")");
         }
+        // The masters' own patch release needs no rebuild.
+        var advised = running.stream().filter(version -> version.startsWith(saved.replaceFirst("\\d+$", ""))).findFirst().orElse(saved);
         if (!differences.isEmpty()) {
             reasons.add(
                     "the definition differs from the backup's cluster: " + String.join(", ", differences.values()),
-                    Remedy.AS_IN_BACKUP.in(cluster) + (fits ? "" : ", with " + Remedy.SET_VERSION.in(cluster, saved)));
+                    Remedy.AS_IN_BACKUP.in(cluster) + (fits ? "" : ", with " + Remedy.SET_VERSION.in(cluster, advised)));
         }
         fleet.answering(cluster.etcdMembers()).stream()
                 .flatMap(member -> EtcdVersions.wanted(fleet.seen(member), fleet).stream())

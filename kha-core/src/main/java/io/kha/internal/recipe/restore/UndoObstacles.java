@@ -3,6 +3,7 @@ package io.kha.internal.recipe.restore;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EncryptionConfig;
@@ -67,6 +68,8 @@ final class UndoObstacles {
                     otherWay(fleet));
         }
         if (!undoes) {
+            // Wiped masters would start with the backup's version and keys.
+            former.filter(any -> Apiservers.existing(fleet).isEmpty()).ifPresent(noted -> changes(noted, fleet, reasons));
             having.forEach(host -> EtcdData.trouble(fleet.seen(host), fleet)
                     .ifPresent(trouble -> reasons.add("on " + host + " " + trouble.what(), trouble.remedy())));
         } else {
@@ -104,9 +107,10 @@ final class UndoObstacles {
                     "add the keys that the cluster had before the restore to encryptionKeys");
         }
         var changed = new TreeSet<String>();
+        var masters = Apiservers.existing(fleet).isEmpty() ? new Ownership(fleet).masters() : Apiservers.existing(fleet);
         for (var file : former.all("file")) {
             var path = file.substring(file.indexOf(' ') + 1);
-            if (Apiservers.existing(fleet).stream()
+            if (masters.stream()
                     .anyMatch(master ->
                             !file.startsWith(fleet.seen(master).file(path).sha256() + " "))) {
                 changed.add(path);
@@ -136,7 +140,6 @@ final class UndoObstacles {
     }
 
     private static String otherWay(Fleet fleet) {
-        return "go on with the restore, or restore another backup or the snapshot that a master kept before it, by "
-                + Remedy.RESTORE.in(fleet);
+        return "go on with the restore, or restore another backup or the snapshot that a master kept before it if etcd had a quorum, by " + Remedy.RESTORE.in(fleet);
     }
 }

@@ -62,7 +62,7 @@ public record RebuildFiles(List<String> files, List<String> marked, String membe
             pairs.forEach(pair -> files.addAll(List.of(pair + PkiFiles.CERTIFICATE, pair + PkiFiles.KEY)));
         }
         files.addAll(List.of(Notes.MASTER, Notes.WORKER, Notes.FILES_BEFORE, Flanneld.SUBNET, EncryptionConfig.PATH));
-        files.addAll(List.of(Notes.RUNS + "*", Notes.BEFORE_KUBEADM + "*", Notes.ROTATION + "*"));
+        files.addAll(List.of(Notes.RUNS + "*", Notes.BEFORE_KUBEADM + "*", Notes.ROTATION + "-*"));
         // All markers but that of the restore.
         files.addAll(in(Notes.UNFINISHED_PREFIX, "[^r]* r[^e]* re[^s]* resta*"));
         Stream.of(SettingGroup.values()).forEach(group -> files.add(Notes.SETTINGS + group));
