@@ -64,6 +64,12 @@ class CrossingTest {
             return new SplittableRandom((SEED << 32) + (this + purpose).hashCode());
         }
 
+        /** States differ more between commands than between files, and a master is missed most while others still await their turn. */
+        int weight(String host, Op op) {
+            var critical = event.name().startsWith("MASTER") && host.matches("m[124]");
+            return (op instanceof Op.Exec ? 5 : 1) * (critical ? 20 : 1);
+        }
+
         @Override
         public String toString() {
             return word(layout) + "/" + word(operation) + "/" + word(event);
@@ -174,8 +180,7 @@ class CrossingTest {
                         var point = kind + " #" + counts.merge(kind, 1, Integer::sum);
                         var killed = new HashMap<String, CrossingSite>();
                         for (var pair : pairs) {
-                            // Most operations only write a file; the states between commands differ more.
-                            var lot = pair.random(point).nextDouble() * (op instanceof Op.Exec ? 1 : 5);
+                            var lot = pair.random(point).nextDouble() / pair.weight(host, op);
                             if (!stops.containsKey(pair)
                                     || lot < stops.get(pair).lot()) {
                                 stops.put(
