@@ -5,7 +5,10 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdProgram;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -16,6 +19,7 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Restarts members that run with an outdated configuration, one at a time. Each must be healthy before the next. */
@@ -44,10 +48,29 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
             return Decision.satisfied();
         }
         member.requireMemberList(seen);
+        var waits = afterRemovals(seen, fleet);
         return member.strangers(seen)
+                .filter(any -> waits.isEmpty())
                 .or(() -> member.addressChange(seen))
                 .or(() -> FullEtcd.quotaRefusal(seen, fleet))
+                .or(() -> waits)
                 .orElseGet(() -> Decision.change(REASON, member.restart(seen)));
+    }
+
+    /** Flags can wait until members have left. Another binary or image cannot: a new member or a reboot would start it early. */
+    private static Optional<Decision> afterRemovals(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var list = EtcdMember.of(seen.host(), fleet).membership(seen);
+        var leaving = list.strangers().values();
+        if (leaving.isEmpty()
+                || !list.forgotten(cluster).isEmpty()
+                || cluster.etcd().containers(cluster.runtime())
+                || EtcdProgram.installsEtcd(PlannedFleet.advisory(fleet).seen(seen.host()), fleet)) {
+            return Optional.empty();
+        }
+        return Optional.of(Decision.postponed(
+                "a member of etcd restarts only when these have left: " + leaving,
+                "then apply " + Remedy.NEW_PLAN.in(cluster)));
     }
 
     /** The answer of etcd can only lead to fewer operations. */

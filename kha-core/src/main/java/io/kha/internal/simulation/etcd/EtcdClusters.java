@@ -199,20 +199,27 @@ public final class EtcdClusters {
         var members = new ArrayList<>(List.of(settings.cluster().split(",")));
         members.sort(null);
         long id = id(settings.token() + " " + members);
-        var old = clusters.get(id);
-        if (old != null
-                && fleet.hosts().stream()
-                        .noneMatch(h -> h.text(settings.database()).startsWith(Long.toHexString(id)))) {
+        var holders = holders(id, settings);
+        if (members.size() == 1 && !holders.isEmpty() && holders.stream().noneMatch(SimulatedHost::reachable)) {
+            id++; // a lone founder asks nobody, so the disk of a dead host does not make it a member of the old etcd
+        }
+        if (holders(id, settings).isEmpty()) {
             clusters.remove(id); // no host has its data any more
         }
         return clusters.computeIfAbsent(id, i -> {
-            var cluster = new EtcdCluster(id);
+            var cluster = new EtcdCluster(i);
             for (var member : members) {
                 int equals = member.indexOf('=');
                 add(cluster, member.substring(0, Math.max(0, equals)), member.substring(equals + 1), false);
             }
             return cluster;
         });
+    }
+
+    private List<SimulatedHost> holders(long id, EtcdSettings settings) {
+        return fleet.hosts().stream()
+                .filter(host -> host.text(settings.database()).startsWith(Long.toHexString(id)))
+                .toList();
     }
 
     public static EtcdMember add(EtcdCluster cluster, String name, String peerUrl, boolean learner) {
