@@ -162,7 +162,10 @@ class AnyBackupTest {
         assertEquals("kept", fleet.host("m1").text("/etc/kubernetes/cloud.conf"));
         says(fleet.host("m4").below("/var/lib/kha/restore-kept"), "/member/kha-identity");
 
-        var present = kha.snapshots(cluster).stream().filter(it -> it.name().contains("restore")).findFirst().orElseThrow();
+        var present = kha.snapshots(cluster).stream()
+                .filter(it -> it.name().contains("restore"))
+                .findFirst()
+                .orElseThrow();
         var forward = kha.restore(define(c -> c.kubernetes(NEW)), present);
         says(forward.problems(), "all masters are wiped");
         says(forward.problems(), "has rebuilt w2");
@@ -239,7 +242,12 @@ class AnyBackupTest {
         build();
         var backup = backUp();
         apply(c -> c.kubernetes("1.33.5"));
-        says(kha.restore(cluster.with(c -> c.kubernetes(NEW)), backup).errors().get(0).remedy(), "1.33.5");
+        says(
+                kha.restore(cluster.with(c -> c.kubernetes(NEW)), backup)
+                        .errors()
+                        .get(0)
+                        .remedy(),
+                "1.33.5");
         restores(kha.restore(cluster, backup), "");
         isAsDefined(false);
         says(get("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy"), "v1.33.5");
@@ -255,9 +263,9 @@ class AnyBackupTest {
         var snapshot = kha.snapshots(cluster).get(0);
         backUp();
         var ca = fleet.host("w1").text("/etc/kubernetes/pki/ca.crt");
-        Stream.of(Rotation.values())
-                .limit(stages)
-                .forEach(stage -> kha.apply(kha.rotate(cluster, stage, Rotation.Key.values())).orThrow());
+        Stream.of(Rotation.values()).limit(stages).forEach(stage -> kha.apply(
+                        kha.rotate(cluster, stage, Rotation.Key.values()))
+                .orThrow());
         stopAt("m1", "pki/ca.crt", kha.restore(cluster, snapshot));
         stopAt("m1", "restore-prepare", kha.restore(cluster, snapshot));
         restores(kha.restore(cluster, snapshot), "");
@@ -282,7 +290,8 @@ class AnyBackupTest {
         });
         build();
         var backup = backUp();
-        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values())).orThrow();
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values()))
+                .orThrow();
         restores(kha.restore(cluster, backup), "w1 m1");
         isAsDefined(false);
     }
@@ -307,7 +316,10 @@ class AnyBackupTest {
         var then = cluster;
         build();
         var backup = backUp();
-        says(kha.restore(then.with(c -> c.masters(hosts("m4")).leaving(hosts("m1"))), backup).errors(), "only leaving masters");
+        says(
+                kha.restore(then.with(c -> c.masters(hosts("m4")).leaving(hosts("m1"))), backup)
+                        .errors(),
+                "only leaving masters");
         apply(c -> c.kubernetes(NEW));
         stopAt("w1", "script rebuild", kha.restore(then, backup));
         assertTrue(fleet.ask("GET", MAPS + "/later", "", "").found());

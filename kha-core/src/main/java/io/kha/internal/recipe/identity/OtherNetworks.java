@@ -76,7 +76,9 @@ public final class OtherNetworks {
                 || ofMasters(fleet).contains(path)); // a second network of the cluster, such as Multus
         return others.isEmpty()
                         || !isInstalled(fleet)
-                        || (claimed && (ControlPlane.existing(fleet).isPresent() || seen.file(Notes.REBUILT).exists()))
+                        || (claimed
+                                && (ControlPlane.existing(fleet).isPresent()
+                                        || seen.file(Notes.REBUILT).exists()))
                 ? Optional.empty()
                 : Optional.of(Decision.refused(
                         seen.host().name(),

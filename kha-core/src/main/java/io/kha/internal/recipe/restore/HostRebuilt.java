@@ -84,7 +84,9 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
     public List<Group> groups(List<Host> hosts, Cluster cluster) {
         var central = Lists.concat(Where.mastersAndEtcd(cluster), cluster.leaving());
         return Stream.of(false, true)
-                .map(last -> hosts.stream().filter(host -> central.contains(host) == last).toList())
+                .map(last -> hosts.stream()
+                        .filter(host -> central.contains(host) == last)
+                        .toList())
                 .filter(group -> !group.isEmpty())
                 .map(group -> new Group(group, group.size()))
                 .toList();
@@ -105,7 +107,8 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         if (!masters.isEmpty() && wiped.containsAll(masters)) {
             all.add(Problem.warning(
                     "restore",
-                    "all masters are wiped before they get the packages and images of Kubernetes " + cluster.kubernetes(),
+                    "all masters are wiped before they get the packages and images of Kubernetes "
+                            + cluster.kubernetes(),
                     "check that the hosts can still get these, because the API is away until then"));
         }
         if (EtcdMember.healthyAmong(cluster.etcdMembers(), fleet).isEmpty()) {
@@ -114,17 +117,21 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                     .limit(1)
                     .forEach(host -> all.add(Problem.warning(
                             "restore",
-                            "etcd has no quorum, so this plan keeps no snapshot of the present data, and kha cannot restore from " + Notes.REBUILT,
-                            "if you may need that data and have no copy, first save it by " + Remedy.BACKUP_FROM.in(cluster, host))));
+                            "etcd has no quorum, so this plan keeps no snapshot of the present data, and kha cannot restore from "
+                                    + Notes.REBUILT,
+                            "if you may need that data and have no copy, first save it by "
+                                    + Remedy.BACKUP_FROM.in(cluster, host))));
         }
         var rejoined = FormerCluster.nodes(fleet).stream()
-                .filter(host -> !wiped.contains(host) && fleet.seen(host).file(Notes.REBUILT).exists())
+                .filter(host -> !wiped.contains(host)
+                        && fleet.seen(host).file(Notes.REBUILT).exists())
                 .map(Host::name)
                 .toList();
         if (!rejoined.isEmpty() && cluster.network().kind() != Cni.Kind.BRIDGE) {
             all.add(Problem.warning(
                     "restore",
-                    "an earlier restore has rebuilt " + Lists.few(rejoined) + ", which may have other pod subnets since",
+                    "an earlier restore has rebuilt " + Lists.few(rejoined)
+                            + ", which may have other pod subnets since",
                     "if the backup is older than that restore, reboot these nodes afterwards"));
         }
         return all;

@@ -80,7 +80,8 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
         long having = progress.members().stream()
                 .filter(seen -> seen.file(Notes.ETCD_FORMED).exists())
                 .count();
-        if (2 * having <= progress.members().size() || Known.orElse(() -> ControlPlane.existing(fleet).isEmpty(), false)) {
+        if (2 * having <= progress.members().size()
+                || Known.orElse(() -> ControlPlane.existing(fleet).isEmpty(), false)) {
             return Optional.of(Problem.error(
                     "etcd",
                     "a restore was begun and has not ended",

@@ -100,11 +100,15 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             differences.put("endpoint", "endpoint (" + contents.endpoint() + " -> " + endpoint + ")");
         }
         // The masters' own patch release needs no rebuild.
-        var advised = running.stream().filter(version -> version.startsWith(saved.replaceFirst("\\d+$", ""))).findFirst().orElse(saved);
+        var advised = running.stream()
+                .filter(version -> version.startsWith(saved.replaceFirst("\\d+$", "")))
+                .findFirst()
+                .orElse(saved);
         if (!differences.isEmpty()) {
             reasons.add(
                     "the definition differs from the backup's cluster: " + String.join(", ", differences.values()),
-                    Remedy.AS_IN_BACKUP.in(cluster) + (fits ? "" : ", with " + Remedy.SET_VERSION.in(cluster, advised)));
+                    Remedy.AS_IN_BACKUP.in(cluster)
+                            + (fits ? "" : ", with " + Remedy.SET_VERSION.in(cluster, advised)));
         }
         fleet.answering(cluster.etcdMembers()).stream()
                 .flatMap(member -> EtcdVersions.wanted(fleet.seen(member), fleet).stream())

@@ -69,7 +69,8 @@ final class UndoObstacles {
         }
         if (!undoes) {
             // Wiped masters would start with the backup's version and keys.
-            former.filter(any -> Apiservers.existing(fleet).isEmpty()).ifPresent(noted -> changes(noted, fleet, reasons));
+            former.filter(any -> Apiservers.existing(fleet).isEmpty())
+                    .ifPresent(noted -> changes(noted, fleet, reasons));
             having.forEach(host -> EtcdData.trouble(fleet.seen(host), fleet)
                     .ifPresent(trouble -> reasons.add("on " + host + " " + trouble.what(), trouble.remedy())));
         } else {
@@ -107,7 +108,8 @@ final class UndoObstacles {
                     "add the keys that the cluster had before the restore to encryptionKeys");
         }
         var changed = new TreeSet<String>();
-        var masters = Apiservers.existing(fleet).isEmpty() ? new Ownership(fleet).masters() : Apiservers.existing(fleet);
+        var masters =
+                Apiservers.existing(fleet).isEmpty() ? new Ownership(fleet).masters() : Apiservers.existing(fleet);
         for (var file : former.all("file")) {
             var path = file.substring(file.indexOf(' ') + 1);
             if (masters.stream()
@@ -140,6 +142,7 @@ final class UndoObstacles {
     }
 
     private static String otherWay(Fleet fleet) {
-        return "go on with the restore, or restore another backup or the snapshot that a master kept before it if etcd had a quorum, by " + Remedy.RESTORE.in(fleet);
+        return "go on with the restore, or restore another backup or the snapshot that a master kept before it if etcd had a quorum, by "
+                + Remedy.RESTORE.in(fleet);
     }
 }
