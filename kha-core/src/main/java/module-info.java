@@ -33,6 +33,8 @@ module io.kha.core {
 
     opens io.kha.internal.recipe.identity to
             com.fasterxml.jackson.databind;
+    opens io.kha.internal.step to
+            com.fasterxml.jackson.databind;
     opens io.kha.internal.document to
             com.fasterxml.jackson.databind;
 
