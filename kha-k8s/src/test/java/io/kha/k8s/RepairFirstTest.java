@@ -15,6 +15,7 @@ import io.kha.MaintenanceWindow;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Pool;
+import io.kha.Rotation;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -23,6 +24,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -196,6 +198,16 @@ class RepairFirstTest {
                 m -> m.hostUpdate("next").afterReturn(Gate.command("synced").timeout(Duration.ofSeconds(10)))));
         says(kha.apply(kha.plan(gated)), "degraded");
         says(kha.plan(gated.with(c -> c.outForRepair("m3"))).errors(), "m1: the gates have not passed");
+    }
+
+    @Test
+    void noMasterJoinsWithoutTheFilesThatPostponedSettingsReplace() {
+        Function<String, Cluster> audited = level -> OLD.with(c -> c.kubeadm(k -> k.auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: " + level + "}]}")));
+        kha.apply(kha.plan(audited.apply("None"))).orThrow();
+        kha.apply(kha.rotate(audited.apply("None"), Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)).orThrow();
+        dies("m1");
+        says(kha.plan(replaced(audited.apply("Metadata"), "m1", "m2 m3 m4")).errors(), "a new master would lack");
+        assertEquals(List.of(), kha.plan(replaced(flagged(audited.apply("None")), "m1", "m2 m3 m4")).errors());
     }
 
     @Test

@@ -62,9 +62,11 @@ public final class Remedies {
 
     /** Whether there is a cluster, with enough masters and members to remove a host that does not answer. */
     static boolean canLeave(Host host, Cluster cluster, Facts facts) {
+        // Only a job for a cluster that exists, such as a renewal, does without that file.
+        boolean unasked = cluster.masters().stream().allMatch(master -> facts.find(master, Survey.ADMIN) == null);
         return cluster.hosts().contains(host)
                 && !facts.refuses(host)
-                && !Survey.mastersWithKubeconfig(cluster, facts).isEmpty()
+                && (unasked || !Survey.mastersWithKubeconfig(cluster, facts).isEmpty())
                 && Stream.of(cluster.masters(), cluster.etcdMembers())
                         .filter(hosts -> !hosts.isEmpty())
                         .allMatch(hosts -> 2

@@ -10,23 +10,28 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.node.VersionSkew;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lets hosts join before maintenance, as far as kubeadm's version skew allows, and postpones restarts for which etcd has no spare member. */
 record RepairFirst(Draft plan, Fleet fleet) {
+    private static final Pattern HOST_PATH = Pattern.compile("(?:\\bpath: \"?|--audit-policy-file=)(/[^\\s\"]+)");
     private static final Read.Api KUBEADM = new Read.Api("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
 
     static List<Problem> review(Draft plan) {
@@ -41,8 +46,25 @@ record RepairFirst(Draft plan, Fleet fleet) {
         Availability.of(plan).stream()
                 .filter(disruption -> disruption.outage() == Outage.ETCD_RESTART)
                 .forEach(it::spareQuorum);
-        return Stream.concat(it.olderThanStored().stream(), it.openGate().stream())
-                .toList();
+        return Stream.of(it.olderThanStored(), it.openGate(), it.formerFile()).flatMap(Optional::stream).toList();
+    }
+
+    /** While settings are postponed, a master joins with the former ones, but gets only the definition's files. */
+    private Optional<Problem> formerFile() {
+        if (!PlannedFleet.postpones(fleet, StepId.SETTINGS_CONTROL_PLANE.id())
+                || plan.steps().stream().noneMatch(step -> Trait.JOINS.isOf(step.id()) && !StepId.KUBEADM_JOIN.is(step))) {
+            return Optional.empty();
+        }
+        var defined = ControlPlaneFiles.all(fleet.cluster()).keySet();
+        return Apiservers.existing(fleet).stream()
+                .flatMap(master -> Pending.MANIFESTS.stream().map(file -> fleet.seen(master).text(file.path())))
+                .flatMap(manifest -> Matches.of(HOST_PATH, manifest))
+                .filter(path -> ControlPlaneFiles.isOne(path) && defined.stream().noneMatch(file -> file.startsWith(path)))
+                .findFirst()
+                .map(path -> Problem.error(
+                        "kubeadm",
+                        "a new master would lack " + path + ", which the control plane reads until the postponed settings are applied",
+                        "add the master with the control plane's files and audit policy as they were, and change them afterwards"));
     }
 
     /** A postponed step does not run its gates, and no other node may be drained before they have passed. */

@@ -67,12 +67,11 @@ public record Agenda(List<String> postponed, List<Move> moved) {
         if (StepId.behind(postponed).isEmpty()) { // kha does not know what needs a user's step
             return true;
         }
-        if (Trait.JOINS.isOf(
-                step)) { // a host gets the definition's version and endpoint, and a master the files of its settings
+        if (Trait.JOINS.isOf(step)) { // a host joins with the definition's version and endpoint
             return Trait.SETS_VERSION.isOf(postponed)
                     || postponed.equals(StepId.SETTINGS_ENDPOINT.id())
                     || (!step.equals(StepId.KUBEADM_JOIN.id())
-                            && (Trait.JOINS.isOf(postponed) || Trait.SETS_CONTROL_PLANE.isOf(postponed)));
+                            && Trait.JOINS.isOf(postponed));
         }
         if (step.equals(StepId.LEAVING_NODES.id())) { // a dead host needs no successor for its pods
             return postponed.equals(StepId.LEAVING_DRAINED.id());
