@@ -202,9 +202,7 @@ class KeptHostsTest {
         kha(0, "backup ./before --snapshot " + kha(0, "snapshots").replaceFirst("(?s).*(m1:\\S+).*", "$1"));
         define(text);
         kha(1, "plan", "except by restoring");
-        kha(1, "restore ./before --confirm prod", "kha reset --cluster");
-        kha(0, "reset --cluster --confirm prod");
-        kha(0, "restore ./before --confirm prod");
+        kha(0, "restore ./before --confirm prod", "wipes 2 hosts");
         kha(0, "verify");
     }
 

@@ -684,7 +684,7 @@ class MainTest {
                 .filter(line -> line.matches("  \\w.*"))
                 .map(line -> line.strip().replaceFirst(" .*", ""))
                 .toList();
-        assertEquals(25, commands.size());
+        assertEquals(26, commands.size());
         var completion = kha(0, "completion");
         for (var command : commands) {
             kha(0, command + " --help").says("Example", "kha " + command);

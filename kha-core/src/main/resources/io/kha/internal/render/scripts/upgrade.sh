@@ -1,4 +1,5 @@
 # plan: $2..
+# effect: none: only a master restarts its pods, which its step declares
 # Runs a command of kubeadm that upgrades this host to a version.
 version=$1
 shift
