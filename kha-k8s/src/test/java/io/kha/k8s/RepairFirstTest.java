@@ -12,6 +12,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.MaintenanceWindow;
+import io.kha.Metrics;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Pool;
@@ -150,7 +151,9 @@ class RepairFirstTest {
         failsAt(updated, "m1", "reboot-if-needed");
         dies("m1");
         postpones(kha.plan(updated, "m1"), "upgrade/host", "m1 does not answer");
-        assertFalse(kha.plan(updated, "m1").isUpToDate());
+        var rest = kha.plan(updated, "m1");
+        assertFalse(rest.isUpToDate());
+        says(Metrics.of(kha.status(updated)).with(rest), "kha_plan_errors{cluster=\"prod\"} 1");
         joinsFirst(replaced(updated, "m1", "m2 m3 m4"));
     }
 

@@ -230,7 +230,7 @@ public record StaticPods(Cluster cluster) implements Components {
     public List<Op> upgradeNode(Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
         if (!Roles.isMaster(seen) && hasOtherKubelet(seen, fleet)) {
-            ops.addAll(withoutLostFlags(seen, fleet));
+            ops.addAll(withoutLostFlags(seen));
             ops.addAll(upgrade(seen.host(), cluster, false, Map.of()));
         }
         ops.addAll(newKubelet(seen, fleet));
@@ -240,7 +240,7 @@ public record StaticPods(Cluster cluster) implements Components {
     }
 
     /** Only the kubeadm of the release in which the kubelet loses one of kubeadm's flags removes it (kubernetes#135807). A worker may skip that release. */
-    private List<Op> withoutLostFlags(Seen seen, Fleet fleet) {
+    private List<Op> withoutLostFlags(Seen seen) {
         var path = "/var/lib/kubelet/kubeadm-flags.env";
         var lost =
                 new AcceptedSettings(Release.of(cluster).previous().version()).removedFlags(Kubeadm.Component.KUBELET);

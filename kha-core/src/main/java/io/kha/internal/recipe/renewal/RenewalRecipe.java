@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 public final class RenewalRecipe {
     private RenewalRecipe() {}
 
-    /** @param leaving the names of the leaving hosts that are still in the cluster, and need their certificates until they have left */
+    /** Takes the names of the leaving hosts that are still in the cluster, and need their certificates until they have left */
     public static Recipe of(List<String> leaving) {
         var hosts = with(leaving, Cluster::hosts);
         var nodes = with(leaving, Where::nodes);
