@@ -8,23 +8,29 @@ import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.ContainerRuntime;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Hardening;
 import io.kha.Host;
 import io.kha.KeptSnapshot;
 import io.kha.Kha;
+import io.kha.Kubeadm;
 import io.kha.Loss;
 import io.kha.Plan;
+import io.kha.Problem;
+import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.SnapshotTimer;
 import io.kha.fixtures.Sample;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Engine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -167,7 +173,7 @@ class AnyBackupTest {
                 .findFirst()
                 .orElseThrow();
         var forward = kha.restore(define(c -> c.kubernetes(NEW)), present);
-        says(forward.problems(), "all masters are wiped");
+        assertFalse(forward.problems().toString().matches("(?s).*(not tried|patch release).*"));
         says(forward.problems(), "has rebuilt w2");
         restores(forward, "m1 m3 m4");
         assertTrue(fleet.ask("GET", MAPS + "/later", "", "").found());
@@ -248,6 +254,9 @@ class AnyBackupTest {
                         .get(0)
                         .remedy(),
                 "1.33.5");
+        var needless = kha.restore(cluster.with(c -> c.kubernetes(OLD)), backup).problems().stream()
+                .filter(it -> it.what().contains("only for their patch release"));
+        says(needless.map(Problem::remedy).toList(), "1.33.5");
         restores(kha.restore(cluster, backup), "");
         isAsDefined(false);
         says(get("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy"), "v1.33.5");
@@ -357,16 +366,16 @@ class AnyBackupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rebuilt", "reset without masters", "reset without an apiserver", "reset later"})
+    @ValueSource(strings = {"rebuilt", "reset without masters", "reset without an apiserver", "reset without a quorum", "reset later"})
     void aWorkerThatJoinedAfterTheBackupNeedsNoApi(String way) {
-        define(c -> c.masters(hosts("m1")));
+        define(c -> c.masters(hosts(way.endsWith("quorum") ? "m1 m2 m3" : "m1")));
         build();
         var backup = backUp();
         apply(c -> c.workers(hosts("w1 w2")));
         if (way.endsWith("apiserver")) {
             fleet.host("m1").stop("kubelet.service");
         } else {
-            off("m1");
+            off(way.endsWith("quorum") ? "m1 m2" : "m1");
         }
         if (way.startsWith("reset without")) {
             var reset = kha.resetHosts(cluster, "w2");
@@ -386,6 +395,106 @@ class AnyBackupTest {
             apply(c -> {});
         }
         isAsDefined(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noHostIsWipedUntilAllHaveWhatTheyNeed(boolean packages) {
+        define(c -> c.masters(hosts("m1")));
+        if (packages) {
+            define(c -> c.programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        }
+        var then = cluster;
+        build();
+        var backup = backUp();
+        apply(c -> c.kubernetes(NEW));
+        if (packages) {
+            stopAt("m1", "kubeadm", kha.restore(then, backup));
+            stopAt("m1", "check-kubelet", kha.restore(then, backup));
+        } else {
+            fleet.host("m1").removeImage(Engine.CONTAINERD, "registry.k8s.io/kube-apiserver:v" + OLD);
+            fleet.registry(image -> !image.endsWith(OLD));
+            says(kha.apply(kha.restore(then, backup)), "kube-apiserver:v" + OLD);
+            var mirrored = kha.restore(then.with(c -> c.images(i -> i.mirror("registry.k8s.io", "https://mirror.example.org"))), backup);
+            says(mirrored.problems(), "not tried before the wipe");
+            assertTrue(mirrored.diff().indexOf("script pull-image") > mirrored.diff().indexOf("script rebuild"));
+            fleet.registry(image -> true);
+            stopAt("m1", "restore-try", kha.restore(then, backup));
+        }
+        assertFalse(fleet.log().toString().contains("script rebuild"));
+        apply(c -> {});
+        isAsDefined(true);
+        cluster = then;
+        restores(kha.restore(cluster, backup), "w1 m1");
+        isAsDefined(false);
+    }
+
+    @Test
+    void aSecondNetworkDoesNotKeepWipedHostsOut_andAnotherRootDirIsNamed() {
+        define(c -> c.masters(hosts("m1")).kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("root-dir", "/data/kubelet"))));
+        build();
+        var backup = backUp();
+        apply(c -> c.kubernetes(NEW));
+        Stream.of("m1", "w1").forEach(host -> fleet.host(host).write("/etc/cni/net.d/00-multus.conf", "{}"));
+        var plan = kha.restore(define(c -> c.kubernetes(OLD)), backup);
+        says(plan.problems(), "stay mounted in the kubelet's root-dir /data/kubelet");
+        stopAt("m1", "restore-prepare", plan);
+        restores(kha.restore(cluster, backup), "");
+    }
+
+    @Test
+    void aBackupWithoutAnIdentityIsRefusedByMastersWithOtherCas() {
+        define(c -> c.masters(hosts("m1")));
+        build();
+        var path = "/var/lib/kha/identity";
+        var identity = fleet.host("m1").text(path);
+        Stream.of("m1", "w1").forEach(host -> fleet.host(host).delete(path));
+        var backup = backUp();
+        Stream.of("m1", "w1").forEach(host -> fleet.host(host).write(path, identity));
+        for (var stage : Rotation.values()) {
+            kha.apply(kha.rotate(cluster, stage, Rotation.Key.values())).orThrow();
+        }
+        says(kha.restore(cluster, backup).errors(), "the backup may be of another cluster");
+    }
+
+    @Test
+    void theAdviceWorksWhenAMasterDiesDuringTheRepairOfAnother() {
+        build();
+        backUp();
+        apply(c -> c.outForRepair("m3"));
+        off("m3 m2");
+        var advice = kha.plan(cluster).errors().toString();
+        says(advice, "kha.backup(cluster, backup, \"m1\")");
+        says(advice, "put bare hosts in their place");
+        assertFalse(advice.contains("leaving"), advice);
+
+        var survivor = Backup.at(folder.resolve("survivor"));
+        kha.backup(cluster, survivor, "m1");
+        restores(kha.restore(define(c -> c.masters(hosts("m1 m4 m5")).outForRepair()), survivor), "");
+        isAsDefined(true);
+    }
+
+    @Test
+    void aLeavingMemberIsNotWipedWhileItsDockerIsOff() {
+        define(c -> c.kubernetes("1.20.2").masters(hosts("m1")).programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))).network(Cni.bridge("10.244.0.0/16")).endpoint(Endpoint.vip("10.0.0.80")).runtime(ContainerRuntime.docker()).etcd(Etcd.external(e -> e.members(hosts("m2 m3 m4")))));
+        build();
+        var backup = backUp();
+        fleet.host("m4").stop("docker.service");
+        define(c -> c.etcd(Etcd.external(e -> e.members(hosts("m2 m3 m5")))).leaving(hosts("m4")));
+        says(kha.restore(cluster, backup).errors(), "m4: Docker does not run");
+    }
+
+    @Test
+    void anEarlierPatchUpgradeDoesNotCostTheWayBackOfTodaysStages() {
+        define(c -> c.masters(hosts("m1")));
+        build();
+        apply(c -> c.kubernetes("1.33.5"));
+        fleet.advance(Duration.ofDays(21));
+        for (var stage : kha.stages(cluster.with(c -> c.kubernetes("1.36.2")))) {
+            kha.apply(kha.plan(stage)).orThrow();
+            fleet.advance(Duration.ofHours(1));
+        }
+        says(kha.snapshots(cluster), "upgrade-to-1.34");
     }
 
     @Test

@@ -12,7 +12,7 @@
   ops: [remove /var/lib/kha/unfinished-*]
 - why: the script or command only reads, waits, or adds something
   ops: [script await-node, script check-fields, script check-flags, script check-kubelet, script images-arrived, script keep-containerd,
-    script pull-etcd, script pull-image, script pull-images, script request, script restore-write,
+    script pull-etcd, script pull-image, script pull-images, script request, script restore-try, script restore-write,
     run firewall-*cmd *--add-*, run ufw allow *, run semanage port -a *, run groupadd *, run useradd *]
 - why: a program starts again, or reads its settings again; pods and data stay
   ops: [run systemctl reload *, run systemctl restart *, run docker restart kha-etcd, script end-control-plane, script restart-containerd,
@@ -79,7 +79,7 @@
   steps: [kubernetes/files, runtime/programs, etcd/program, etcd/next-program, binaries/programs, binaries/control-plane-set, binaries/node-set,
     binaries/flanneld-set, upgrade/containerd, upgrade/control-plane, upgrade/kubelet, upgrade/kubelet-flags, snapshot/upgrade,
     snapshot/rotation, snapshot/restore, backup/snapshot, timer/set, node/files, restore/prepared, binaries/control-plane, binaries/node,
-    binaries/flanneld, binaries/expired]
+    binaries/flanneld, binaries/expired, restore/tried]
   ops: [write /usr/bin/kube*, write /usr/bin/crictl, write /usr/local/*, write /opt/cni/bin/*, write /opt/kubernetes/bin/*, write /etc/systemd/system/kubelet.service*,
     remove /opt/kubernetes/bin/*, remove /usr/local/bin/etcd.new, remove /usr/bin/kubelet.next]
 - why: only modes and owners change

@@ -69,6 +69,9 @@ public final class Notes {
     /** Exists while a restore wipes the host. */
     public static final String RESTORE_WIPING = "/var/lib/kha/restore-wiping";
 
+    /** The restore for which a host was found fit to be rebuilt. */
+    public static final String RESTORE_TRIED = "/var/lib/kha/restore-tried";
+
     /** On a host that restores have wiped: a folder for each, with the keys and the etcd data that the host had. */
     public static final String REBUILT = "/var/lib/kha/restore-kept";
 

@@ -74,7 +74,18 @@ public final class ImagesPulled extends NamedStep implements MaintenanceStep {
         if (forUpgrade != (pulls && !isNew && Pending.upgrade(PlannedFleet.advisory(fleet)))) {
             return Decision.satisfied();
         }
-        var names = new ArrayList<>(isNew || forUpgrade ? needed(seen, cluster) : List.of());
+        return pulled(isNew || forUpgrade, seen, fleet, whole, reason);
+    }
+
+    /** For a node that is about to be made again. */
+    public static Decision asIfNew(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return pulled(pulls(cluster), seen, fleet, () -> ArrivingImages.whole(seen, cluster), "images are missing");
+    }
+
+    private static Decision pulled(boolean due, Seen seen, Fleet fleet, Supplier<Set<String>> whole, String reason) {
+        var cluster = fleet.cluster();
+        var names = new ArrayList<>(due ? needed(seen, cluster) : List.of());
         fleet.inventory().archives().stream()
                 .flatMap(archive -> archive.images().stream())
                 .forEach(archived -> names.removeIf(name -> is(archived, name, cluster)));

@@ -158,6 +158,12 @@ public final class KubernetesFiles extends NamedStep {
                         "give a folder or archive that has this program"));
     }
 
+    /** Replaces the host's kubeadm if kha sends another. */
+    public static List<Op> kubeadm(Seen seen, Fleet fleet) {
+        var ours = Machine.files(seen, fleet.inventory()).programs().get("kubeadm");
+        return ours == null ? List.of() : NeededOps.file(seen, "/usr/bin/kubeadm", "0755", ours);
+    }
+
     /** Replaces the host's kubelet if kha sends another. */
     public static List<Op> kubelet(Seen seen, Fleet fleet) {
         var ours = Machine.files(seen, fleet.inventory()).programs().get("kubelet");

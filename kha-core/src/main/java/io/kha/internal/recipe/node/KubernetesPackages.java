@@ -60,6 +60,15 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
+        return installed(HELD, seen, fleet);
+    }
+
+    /** Leaves the one package out whose program runs. */
+    public static Decision withoutKubelet(Seen seen, Fleet fleet) {
+        return installed(List.of("kubeadm", "kubectl"), seen, fleet);
+    }
+
+    private static Decision installed(List<String> held, Seen seen, Fleet fleet) {
         var apt = Artifacts.packages(fleet.cluster()).orElse(null);
         if (apt == null) {
             return Decision.satisfied();
@@ -69,7 +78,7 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
         var ops = new ArrayList<Op>();
         var source = rpm ? rpmSource(seen, fleet, apt, ops) : source(seen, fleet, apt, ops);
         Map<String, String> wanted = new TreeMap<>();
-        for (var name : HELD) {
+        for (var name : held) {
             var now = seen.get(new Read.Package(name));
             if (name.equals("kubelet")
                     && Roles.isNode(seen)

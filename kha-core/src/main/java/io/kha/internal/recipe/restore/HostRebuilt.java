@@ -18,12 +18,14 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.pki.OutsideAuthority;
-import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.runtime.StoppedDocker;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.RebuildFiles;
 import io.kha.internal.recipe.state.ResetScope;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
@@ -103,14 +105,22 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                 .filter(host -> reason(fleet.seen(host), fleet).isPresent())
                 .toList();
         var all = new ArrayList<Problem>();
-        var masters = Apiservers.existing(fleet);
-        if (!masters.isEmpty() && wiped.containsAll(masters)) {
+        var running = FormerCluster.versions(fleet);
+        var misfits = new Misfits(restore, fleet);
+        if (running.size() == 1
+                && running.get(0).startsWith("1." + cluster.kubernetes().minor() + ".")
+                && wiped.stream().map(it -> misfits.reason(it, running.get(0))).anyMatch(Optional::isEmpty)) {
             all.add(Problem.warning(
                     "restore",
-                    "all masters are wiped before they get the packages and images of Kubernetes "
-                            + cluster.kubernetes(),
-                    "check that the hosts can still get these, because the API is away until then"));
+                    "masters are wiped only for their patch release, which can use the backup's data too",
+                    "to keep them, restore with " + Remedy.SET_VERSION.in(cluster, running.get(0))));
         }
+        KubeletState.otherRoot(cluster)
+                .filter(any -> wiped.stream().anyMatch(host -> Roles.isNode(fleet.seen(host))))
+                .ifPresent(folder -> all.add(Problem.warning(
+                        "restore",
+                        "pods' volumes and Secrets stay mounted in the kubelet's root-dir " + folder,
+                        "reboot the wiped nodes after the restore, one at a time")));
         if (EtcdMember.healthyAmong(cluster.etcdMembers(), fleet).isEmpty()) {
             wiped.stream()
                     .filter(host -> fleet.seen(host).file(Notes.ETCD_FORMED).exists())
@@ -172,6 +182,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         return ResetScope.of(seen, cluster, files.functions())
                 .refusal()
                 .or(() -> EtcdData.foreign(seen, cluster))
+                .or(() -> StoppedDocker.refusal(seen, cluster))
                 .orElseGet(() -> Decision.change(reason.get(), ops));
     }
 

@@ -31,6 +31,11 @@ record Misfits(Restore restore, Fleet fleet) {
 
     /** Why a host has to be rebuilt; empty if it fits or is bare. */
     Optional<String> reason(Host host) {
+        return reason(host, "");
+    }
+
+    /** The same if the definition had this patch release. */
+    Optional<String> reason(Host host, String patch) {
         var seen = fleet.seen(host);
         if (restore.reached(Restore.Stage.PREPARED, seen)) {
             return Optional.empty();
@@ -43,7 +48,7 @@ record Misfits(Restore restore, Fleet fleet) {
         }
         return when(RotationNote.of(seen).isPresent(), "it is in the middle of a rotation")
                 .or(() -> when(hasOtherKeys(seen), "it has other CAs or keys than the backup"))
-                .or(() -> fleet.cluster().masters().contains(host) ? ofMaster(seen) : Optional.empty())
+                .or(() -> fleet.cluster().masters().contains(host) ? ofMaster(seen, patch) : Optional.empty())
                 .or(() -> Where.isNode(fleet.cluster(), host) ? ofNode(seen) : Optional.empty())
                 .or(() -> EtcdVersions.newerThanWanted(seen, fleet).map(etcd -> "it has etcd " + etcd));
     }
@@ -71,10 +76,11 @@ record Misfits(Restore restore, Fleet fleet) {
                         .containsAll(new Ownership(fleet).of(seen.host()).authorities());
     }
 
-    private Optional<String> ofMaster(Seen seen) {
+    private Optional<String> ofMaster(Seen seen, String patch) {
         var cluster = fleet.cluster();
         boolean joined = Roles.isMaster(seen);
         return Pending.runningVersion(seen, cluster)
+                .filter(running -> !running.equals(patch))
                 .map("its control plane has Kubernetes "::concat)
                 // kubeadm upgrades etcd first, so the other manifests do not tell.
                 .or(() -> when(seen.get(Pending.UPGRADE.read()).exists(), "it is in the middle of an upgrade"))

@@ -89,6 +89,7 @@ public final class RestoreRecipe {
             }
             // After the checks and the snapshot, and before any step that treats nodes and bare hosts differently.
             if (restore.rebuilds() && placement.step().id().equals(StepId.HOST_IDENTITY.id())) {
+                all.add(afterAll(all, on(Where::withLeaving, new RebuildTried(restore, recipe))));
                 all.add(afterAll(all, on(Cluster::etcdMembers, new RebuildBegun(restore))));
                 all.add(afterAll(
                         all, on(Where::withLeaving, new HostRebuilt(restore)).rolling("")));

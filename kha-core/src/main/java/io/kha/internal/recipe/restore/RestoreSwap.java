@@ -15,6 +15,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
@@ -50,10 +51,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         var backup = restore.backup().orElseThrow();
         // The data that another restore has prepared is about to go.
         ops.addAll(NeededOps.text(seen, Restore.NOTE.path(), Restore.Stage.BEGUN.note(restore.id())));
-        var etcdutl = Machine.files(seen, fleet.inventory()).programs().get("etcdutl");
-        if (etcdutl != null && !cluster.etcd().containers(cluster.runtime())) {
-            ops.addAll(NeededOps.file(seen, ETCDUTL, "0755", etcdutl));
-        }
+        ops.addAll(etcdutl());
         // The member may still run, as its own user.
         var isEtcds = EtcdUser.isWanted(cluster) || seen.file(data()).owner().equals(EtcdUser.OWNER);
         ops.add(new Op.MakeDirectory(data(), "0700", isEtcds ? EtcdUser.OWNER : NeededOps.ROOT));
@@ -84,6 +82,31 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
                                 FOLDER)));
         ops.add(HostScript.of("restore-alarms", data()).attached(Duration.ofMinutes(10), Map.of()));
         return ops;
+    }
+
+    private List<Op> etcdutl() {
+        var cluster = fleet.cluster();
+        var etcdutl = Machine.files(seen, fleet.inventory()).programs().get("etcdutl");
+        return etcdutl == null || cluster.etcd().containers(cluster.runtime())
+                ? List.of()
+                : NeededOps.file(seen, ETCDUTL, "0755", etcdutl);
+    }
+
+    /** Fails where a rebuild or {@link #prepare} would. */
+    List<Op> trial(boolean leaves, boolean fetches) {
+        var cluster = fleet.cluster();
+        var etcd = cluster.etcd();
+        boolean asks = fetches
+                && (etcd.isStacked() || etcd.containers(cluster.runtime()) || !EtcdProgram.installsEtcd(seen, fleet));
+        var extent = !asks ? "room" : etcd.isStacked() && etcd.image().isEmpty() ? "image" : "tool";
+        long bytes = leaves ? 0 : restore.backup().orElseThrow().bytes();
+        var script = HostScript.of("restore-try", data(), String.valueOf(bytes), extent);
+        if (!asks) {
+            return List.of(script.attached(Duration.ofHours(1), Map.of()));
+        }
+        var tool = new ArrayList<>(etcd.isStacked() ? StackedEtcd.imageTools(cluster) : Etcdctl.tools(seen, fleet));
+        tool.replaceAll(word -> word.replace(StackedEtcd.MANIFEST.path(), "/dev/null")); // the wipe removes it
+        return Lists.with(etcdutl(), script.defining("tool", tool).attached(Duration.ofHours(1), Map.of()));
     }
 
     List<Op> swap() {

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.releases.AcceptedSettings;
@@ -85,6 +86,15 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
                         ? "remove them from the definition's extraArgs, and apply that with the running version first"
                         : "remove them from " + String.join(" and ", new NodeFiles(seen).filesWith(removed))
                                 + " on the node"));
+    }
+
+    /** Downloads the kubelet's package, if the host has another version, without installing it. */
+    public static List<Op> packageTried(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return Artifacts.packages(cluster)
+                .filter(apt -> !KubernetesPackages.kubelet(seen, cluster, apt).isEmpty())
+                .map(apt -> Lists.<Op>with(ask(Set.of(), seen, fleet), new Op.Remove(Names.NEXT_KUBELET)))
+                .orElse(List.of());
     }
 
     private static List<Op> ask(Set<String> flags, Seen seen, Fleet fleet) {

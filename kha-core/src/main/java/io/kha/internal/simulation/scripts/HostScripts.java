@@ -94,6 +94,7 @@ final class HostScripts implements Program {
             case "snapshot-replay" -> Snapshots.replay(host, arguments);
             case "snapshot-keep" -> Snapshots.keep(host, arguments, new String(input, StandardCharsets.UTF_8));
             case "snapshot-now" -> SnapshotTimers.now(host, arguments.get(0));
+            case "restore-try" -> {} // simulated hosts have room and etcdutl
             case "restore-prepare" -> Snapshots.prepare(host, arguments);
             case "restore-swap" -> Snapshots.swap(host, arguments.get(0));
             case "restore-alarms" -> RestoreScripts.removeAlarms(host, arguments.get(0));

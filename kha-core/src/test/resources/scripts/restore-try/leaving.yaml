@@ -1,0 +1,3 @@
+use: ordinary
+arguments: [/var/lib/etcd, 0, room]
+calls: [du *, df -Pk /var/lib/kha]
