@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "renew",
         description = "Renews the certificates that are due, and changes nothing else.",
-        footer = {"%nExample, for a nightly job:", "  kha renew --yes"})
+        footer = {"%nExample:", "  kha renew --yes"})
 final class Renew extends ChangingCommand {
     @Mixin
     private Absent absent = new Absent();

@@ -204,6 +204,20 @@ class DuringRotationTest {
         assertEquals(List.of(), stage(Rotation.ISSUE_NEW).errors());
     }
 
+    @Test
+    void aMasterThatHasMissedTheEndCannotReviveTheRotation() {
+        rotateUpTo(Rotation.ISSUE_NEW);
+        var outdated = cluster;
+        replaceFirstMaster();
+        apply(kha.plan(cluster)).orThrow();
+        rotateFrom(Rotation.ISSUE_NEW);
+        fleet.boot(fleet.host(outdated.masters().get(0).name()));
+        var revived = kha.rotate(outdated, Rotation.ISSUE_NEW);
+        assertTrue(!revived.errors().isEmpty(), revived::summary);
+        var errors = kha.plan(outdated).errors().toString();
+        assertTrue(errors.contains("missed a rotation"), errors);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anUpgradeOrASettingWaitsWhileAMasterIsReplaced(boolean upgrade) {
@@ -218,6 +232,7 @@ class DuringRotationTest {
         assertInstanceOf(Outcome.Cancelled.class, apply(plan));
         advises(plan.postponed(), "Rotation.DISTRUST_OLD");
         if (upgrade) {
+            advises(plan.postponed(), ".kubernetes(\"1.36.2\")");
             advises(stage(Rotation.DISTRUST_OLD).errors(), ".kubernetes(\"1.36.2\")");
             cluster = unchanged;
             apply(kha.plan(cluster)).orThrow();

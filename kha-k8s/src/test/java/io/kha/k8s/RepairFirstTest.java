@@ -142,7 +142,14 @@ class RepairFirstTest {
         failsAt(NEW, "m2", "kubeadm upgrade");
         dies("m1");
         says(kha.plan(replaced(OLD, "m1", "m2 m3 m4")).errors(), "an upgrade to 1.37.2 has begun");
-        joinsFirst(replaced(NEW, "m1", "m4 m2 m3"));
+        var wanted = replaced(NEW, "m1", "m4 m2 m3");
+        says(kha.plan(wanted).summary(), "the API stays available");
+        joinsFirst(wanted);
+
+        fleet.boot(fleet.host("m1"));
+        var back = replaced(OLD, "m1", "m4 m2 m3");
+        kha.apply(kha.restore(back, kha.snapshots(wanted).get(0))).orThrow();
+        says(node("m4"), "v1.36.4");
     }
 
     @Test

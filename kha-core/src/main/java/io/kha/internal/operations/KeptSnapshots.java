@@ -21,17 +21,16 @@ import java.util.function.BiFunction;
 
 /** Finds the snapshots that masters and members keep, and plans a restore from one. */
 public record KeptSnapshots(Engine engine, Cluster cluster) {
-    /** The snapshots on the cluster's hosts that answer. */
+    /** The snapshots on the cluster's hosts that answer, also on leaving ones: a replaced master may have the only way back. */
     public <T> List<T> list(BiFunction<Host, SnapshotName, T> as) throws InterruptedException {
-        var hosts = Where.mastersAndEtcd(cluster);
+        var hosts = Lists.concat(Where.mastersAndEtcd(cluster), cluster.leaving());
         var fleet =
                 engine.read(cluster, hosts, host -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
         if (fleet.answering(cluster.masters()).isEmpty()) {
             throw new KhaException(
                     "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");
         }
-        hosts.stream()
-                .flatMap(host -> Ownership.refusal(host, fleet).stream())
+        Where.mastersAndEtcd(cluster).stream().flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .findFirst()
                 .ifPresent(problem -> {
                     throw new KhaException("the kept snapshots cannot be listed: " + problem);

@@ -18,7 +18,6 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.settings.ControlPlaneSet;
-import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
@@ -184,12 +183,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     .isPresent());
             return "first " + apply + (given ? ", still without the new CA" : "");
         }
-        return Apiservers.existing(fleet).stream()
-                .flatMap(master -> Pending.runningVersion(fleet.seen(master), cluster).stream())
-                .findFirst()
-                .map(version ->
-                        "set " + Remedy.SET_VERSION.in(fleet, version) + " until the rotation ends, and " + apply)
-                .orElse("first " + apply);
+        return RotationNote.withRunningVersion(fleet).orElse("first " + apply);
     }
 
     private static Stream<Step> earlierWork(Host host, Cluster cluster) {

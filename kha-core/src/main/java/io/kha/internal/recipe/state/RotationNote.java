@@ -9,7 +9,9 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -111,7 +113,7 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
             if (note == null || Trait.REPLACES_DATA.isIn(plan.recipe())) {
                 return List.of();
             }
-            var remedy = note.remedy(plan.fleet().cluster());
+            var remedy = joinFirst(plan) + note.remedy(plan.fleet().cluster());
             if (Trait.ENDS_RESTORE.isIn(plan.recipe()) && Trait.NEEDS_ONE_AUTHORITY.isAmong(plan.steps())) {
                 return List.of(Problem.error("rotation", note.state(), remedy)); // no part of an undo can wait
             }
@@ -128,6 +130,22 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                     ? List.of()
                     : List.of(Problem.error("rotation", String.valueOf(u.getMessage()), "plan again"));
         }
+    }
+
+    /** A stage needs all hosts joined, and a join would wait with the upgrade. */
+    private static String joinFirst(Reviewer.Draft plan) {
+        var fleet = plan.fleet();
+        boolean joins = Trait.JOINS.isAmong(plan.steps())
+                || Stream.of(StepId.KUBEADM_JOIN, StepId.KUBEADM_JOIN_CONTROL_PLANE).anyMatch(step -> PlannedFleet.postpones(fleet, step.id()));
+        return joins ? withRunningVersion(fleet).map(first -> first + ", then ").orElse("") : "";
+    }
+
+    /** The advice to apply the definition without its upgrade; empty if it has none. */
+    public static Optional<String> withRunningVersion(Fleet fleet) {
+        return Apiservers.existing(fleet).stream()
+                .flatMap(master -> Pending.runningVersion(fleet.seen(master), fleet.cluster()).stream())
+                .findFirst()
+                .map(version -> "set " + Remedy.SET_VERSION.in(fleet, version) + " until the rotation ends, and apply " + Remedy.NEW_PLAN.in(fleet));
     }
 
     /** The definition with which a master's units run: with the signer apart, while the cluster has two authorities. */
