@@ -136,6 +136,13 @@ class ChangedClusterTest {
 
     @Test
     void withoutTheFounderTheConfigMapsTell() {
+        // A real kubeadm stores this default too.
+        var path = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
+        var field = "\\nkubernetesVersion:";
+        var stored =
+                fleet.ask("GET", path, "", "").body().replace(field, "\\ncertificatesDir: /etc/kubernetes/pki" + field);
+        var patched = fleet.ask("PATCH", path, "application/merge-patch+json", stored);
+        assertTrue(patched.body().contains("certificatesDir"), patched::body);
         fleet.host(masters.get(0).name()).delete("/etc/kubernetes/kha-init.yaml");
         assertEquals(List.of(), steps(cluster));
         refuses(kha.plan(cluster.with(c -> c.dnsDomain("other.local"))), "dnsDomain");

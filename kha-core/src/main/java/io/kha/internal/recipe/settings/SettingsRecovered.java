@@ -33,6 +33,7 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
     private static final List<String> ADDED = List.of(
             "--authorization-mode=Node,RBAC",
             "--shutdown-delay-duration=5s",
+            "certificatesDir=/etc/kubernetes/pki",
             "imageRepository=registry.k8s.io",
             "imageRepository=k8s.gcr.io");
 
