@@ -156,10 +156,11 @@ site_on() {
         LAB_SITE_VERSIONS "$(cat "$site"/versions* | paste -sd, | sed 's/,/, /g')"
 }
 
-# lab_strip: no node has a container runtime afterwards. Its units find the lab's runc before one that is installed later.
+# lab_strip [NODE..]: these nodes, or all, have no container runtime afterwards. Their units find the lab's runc before one that is installed later.
 lab_strip() {
     local node path=/usr/lib/kha-lab/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-    for node in $(all_nodes); do
+    local nodes=${*:-$(all_nodes)}
+    for node in $nodes; do
         ! is_vm "$node" || continue # it has none, and needs no other runc than a host's
         [ "$family" = redhat ] || node_ssh "$node" 'set -e; systemctl disable --quiet --now containerd
             rm /usr/sbin/runc; dpkg-divert --quiet --local --rename --remove /usr/sbin/runc

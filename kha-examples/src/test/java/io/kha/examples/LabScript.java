@@ -46,9 +46,9 @@ final class LabScript {
         run("selinux", host);
     }
 
-    /** Takes the container runtime off all hosts. */
-    void strip() {
-        run("strip");
+    /** Takes the container runtime off these hosts, or off all. */
+    void strip(String... hosts) {
+        run(Stream.concat(Stream.of("strip"), Stream.of(hosts)).toArray(String[]::new));
     }
 
     /** Puts releases on the site and into the registry, unless they are there. */
