@@ -174,7 +174,9 @@ public final class Metrics {
                             it.file()));
             report.ifPresent(this::findings);
             plan.ifPresent(it -> {
-                add(MetricFamily.PLAN_ERRORS, it.errors().size() + it.postponed().size());
+                add(
+                        MetricFamily.PLAN_ERRORS,
+                        it.errors().size() + it.postponed().size());
                 if (it.errors().isEmpty()) { // a refused plan may lack steps
                     add(MetricFamily.PLAN_CHANGES, it.changes());
                     add(MetricFamily.PLAN_LOSSES, it.destroys().size());

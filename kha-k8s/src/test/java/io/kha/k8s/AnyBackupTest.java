@@ -366,7 +366,14 @@ class AnyBackupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rebuilt", "reset without masters", "reset without an apiserver", "reset without a quorum", "reset later"})
+    @ValueSource(
+            strings = {
+                "rebuilt",
+                "reset without masters",
+                "reset without an apiserver",
+                "reset without a quorum",
+                "reset later"
+            })
     void aWorkerThatJoinedAfterTheBackupNeedsNoApi(String way) {
         define(c -> c.masters(hosts(way.endsWith("quorum") ? "m1 m2 m3" : "m1")));
         build();
@@ -415,9 +422,11 @@ class AnyBackupTest {
             fleet.host("m1").removeImage(Engine.CONTAINERD, "registry.k8s.io/kube-apiserver:v" + OLD);
             fleet.registry(image -> !image.endsWith(OLD));
             says(kha.apply(kha.restore(then, backup)), "kube-apiserver:v" + OLD);
-            var mirrored = kha.restore(then.with(c -> c.images(i -> i.mirror("registry.k8s.io", "https://mirror.example.org"))), backup);
+            var mirrored = kha.restore(
+                    then.with(c -> c.images(i -> i.mirror("registry.k8s.io", "https://mirror.example.org"))), backup);
             says(mirrored.problems(), "not tried before the wipe");
-            assertTrue(mirrored.diff().indexOf("script pull-image") > mirrored.diff().indexOf("script rebuild"));
+            assertTrue(mirrored.diff().indexOf("script pull-image")
+                    > mirrored.diff().indexOf("script rebuild"));
             fleet.registry(image -> true);
             stopAt("m1", "restore-try", kha.restore(then, backup));
         }
@@ -431,7 +440,8 @@ class AnyBackupTest {
 
     @Test
     void aSecondNetworkDoesNotKeepWipedHostsOut_andAnotherRootDirIsNamed() {
-        define(c -> c.masters(hosts("m1")).kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("root-dir", "/data/kubelet"))));
+        define(c -> c.masters(hosts("m1"))
+                .kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("root-dir", "/data/kubelet"))));
         build();
         var backup = backUp();
         apply(c -> c.kubernetes(NEW));
@@ -476,7 +486,13 @@ class AnyBackupTest {
 
     @Test
     void aLeavingMemberIsNotWipedWhileItsDockerIsOff() {
-        define(c -> c.kubernetes("1.20.2").masters(hosts("m1")).programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))).network(Cni.bridge("10.244.0.0/16")).endpoint(Endpoint.vip("10.0.0.80")).runtime(ContainerRuntime.docker()).etcd(Etcd.external(e -> e.members(hosts("m2 m3 m4")))));
+        define(c -> c.kubernetes("1.20.2")
+                .masters(hosts("m1"))
+                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
+                .network(Cni.bridge("10.244.0.0/16"))
+                .endpoint(Endpoint.vip("10.0.0.80"))
+                .runtime(ContainerRuntime.docker())
+                .etcd(Etcd.external(e -> e.members(hosts("m2 m3 m4")))));
         build();
         var backup = backUp();
         fleet.host("m4").stop("docker.service");

@@ -212,12 +212,17 @@ class RepairFirstTest {
 
     @Test
     void noMasterJoinsWithoutTheFilesThatPostponedSettingsReplace() {
-        Function<String, Cluster> audited = level -> OLD.with(c -> c.kubeadm(k -> k.auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: " + level + "}]}")));
+        Function<String, Cluster> audited = level -> OLD.with(c -> c.kubeadm(
+                k -> k.auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: " + level + "}]}")));
         kha.apply(kha.plan(audited.apply("None"))).orThrow();
-        kha.apply(kha.rotate(audited.apply("None"), Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)).orThrow();
+        kha.apply(kha.rotate(audited.apply("None"), Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
+                .orThrow();
         dies("m1");
         says(kha.plan(replaced(audited.apply("Metadata"), "m1", "m2 m3 m4")).errors(), "a new master would lack");
-        assertEquals(List.of(), kha.plan(replaced(flagged(audited.apply("None")), "m1", "m2 m3 m4")).errors());
+        assertEquals(
+                List.of(),
+                kha.plan(replaced(flagged(audited.apply("None")), "m1", "m2 m3 m4"))
+                        .errors());
     }
 
     @Test

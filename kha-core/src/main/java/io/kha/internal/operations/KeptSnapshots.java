@@ -30,7 +30,8 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
             throw new KhaException(
                     "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");
         }
-        Where.mastersAndEtcd(cluster).stream().flatMap(host -> Ownership.refusal(host, fleet).stream())
+        Where.mastersAndEtcd(cluster).stream()
+                .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .findFirst()
                 .ifPresent(problem -> {
                     throw new KhaException("the kept snapshots cannot be listed: " + problem);

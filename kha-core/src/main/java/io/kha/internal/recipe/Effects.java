@@ -196,9 +196,11 @@ final class Effects {
         places.keySet().stream()
                 .filter(act -> !where(act).isEmpty()
                         && (!total || List.of("wipe", "drain").contains(act.verb())))
-                .sorted(Comparator.comparing((Act act) -> ORDER.contains(act.verb()) ? ORDER.indexOf(act.verb()) : ORDER.size())
+                .sorted(Comparator.comparing(
+                                (Act act) -> ORDER.contains(act.verb()) ? ORDER.indexOf(act.verb()) : ORDER.size())
                         // A summary has few lines, and these tell whether the API stays.
-                        .thenComparing(act -> !act.object().equals(APISERVER) && !act.object().equals("etcd")))
+                        .thenComparing(act ->
+                                !act.object().equals(APISERVER) && !act.object().equals("etcd")))
                 .forEach(act -> alike.computeIfAbsent(
                                 List.of(act.verb(), where(act), pace(act), remark(act)), any -> new ArrayList<>())
                         .add(act));

@@ -46,25 +46,32 @@ record RepairFirst(Draft plan, Fleet fleet) {
         Availability.of(plan).stream()
                 .filter(disruption -> disruption.outage() == Outage.ETCD_RESTART)
                 .forEach(it::spareQuorum);
-        return Stream.of(it.olderThanStored(), it.openGate(), it.formerFile()).flatMap(Optional::stream).toList();
+        return Stream.of(it.olderThanStored(), it.openGate(), it.formerFile())
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** While settings are postponed, a master joins with the former ones, but gets only the definition's files. */
     private Optional<Problem> formerFile() {
         if (!PlannedFleet.postpones(fleet, StepId.SETTINGS_CONTROL_PLANE.id())
-                || plan.steps().stream().noneMatch(step -> Trait.JOINS.isOf(step.id()) && !StepId.KUBEADM_JOIN.is(step))) {
+                || plan.steps().stream()
+                        .noneMatch(step -> Trait.JOINS.isOf(step.id()) && !StepId.KUBEADM_JOIN.is(step))) {
             return Optional.empty();
         }
         var defined = ControlPlaneFiles.all(fleet.cluster()).keySet();
         return Apiservers.existing(fleet).stream()
-                .flatMap(master -> Pending.MANIFESTS.stream().map(file -> fleet.seen(master).text(file.path())))
+                .flatMap(master -> Pending.MANIFESTS.stream()
+                        .map(file -> fleet.seen(master).text(file.path())))
                 .flatMap(manifest -> Matches.of(HOST_PATH, manifest))
-                .filter(path -> ControlPlaneFiles.isOne(path) && defined.stream().noneMatch(file -> file.startsWith(path)))
+                .filter(path ->
+                        ControlPlaneFiles.isOne(path) && defined.stream().noneMatch(file -> file.startsWith(path)))
                 .findFirst()
-                .map(path -> Problem.error(
-                        "kubeadm",
-                        "a new master would lack " + path + ", which the control plane reads until the postponed settings are applied",
-                        "add the master with the control plane's files and audit policy as they were, and change them afterwards"));
+                .map(
+                        path -> Problem.error(
+                                "kubeadm",
+                                "a new master would lack " + path
+                                        + ", which the control plane reads until the postponed settings are applied",
+                                "add the master with the control plane's files and audit policy as they were, and change them afterwards"));
     }
 
     /** A postponed step does not run its gates, and no other node may be drained before they have passed. */

@@ -70,8 +70,7 @@ public record Agenda(List<String> postponed, List<Move> moved) {
         if (Trait.JOINS.isOf(step)) { // a host joins with the definition's version and endpoint
             return Trait.SETS_VERSION.isOf(postponed)
                     || postponed.equals(StepId.SETTINGS_ENDPOINT.id())
-                    || (!step.equals(StepId.KUBEADM_JOIN.id())
-                            && Trait.JOINS.isOf(postponed));
+                    || (!step.equals(StepId.KUBEADM_JOIN.id()) && Trait.JOINS.isOf(postponed));
         }
         if (step.equals(StepId.LEAVING_NODES.id())) { // a dead host needs no successor for its pods
             return postponed.equals(StepId.LEAVING_DRAINED.id());

@@ -64,7 +64,8 @@ public final class AuthoritiesPlaced extends NamedStep {
                         seen.host().name(),
                         "different CAs exist as " + ca.certificate() + ", on " + present.values()
                                 + (given.isPresent() ? ", including the given CA" : ""),
-                        "if a master has missed a rotation, move it to " + Remedy.LEAVING.in(fleet) + "; otherwise find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA");
+                        "if a master has missed a rotation, move it to " + Remedy.LEAVING.in(fleet)
+                                + "; otherwise find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA");
             }
             if (given.isEmpty() && !present.isEmpty() && ca.masterWithKey(fleet).isEmpty()) {
                 return Decision.refused(

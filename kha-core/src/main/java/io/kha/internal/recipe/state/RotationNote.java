@@ -136,7 +136,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
     private static String joinFirst(Reviewer.Draft plan) {
         var fleet = plan.fleet();
         boolean joins = Trait.JOINS.isAmong(plan.steps())
-                || Stream.of(StepId.KUBEADM_JOIN, StepId.KUBEADM_JOIN_CONTROL_PLANE).anyMatch(step -> PlannedFleet.postpones(fleet, step.id()));
+                || Stream.of(StepId.KUBEADM_JOIN, StepId.KUBEADM_JOIN_CONTROL_PLANE)
+                        .anyMatch(step -> PlannedFleet.postpones(fleet, step.id()));
         return joins ? withRunningVersion(fleet).map(first -> first + ", then ").orElse("") : "";
     }
 
@@ -145,7 +146,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return Apiservers.existing(fleet).stream()
                 .flatMap(master -> Pending.runningVersion(fleet.seen(master), fleet.cluster()).stream())
                 .findFirst()
-                .map(version -> "set " + Remedy.SET_VERSION.in(fleet, version) + " until the rotation ends, and apply " + Remedy.NEW_PLAN.in(fleet));
+                .map(version -> "set " + Remedy.SET_VERSION.in(fleet, version) + " until the rotation ends, and apply "
+                        + Remedy.NEW_PLAN.in(fleet));
     }
 
     /** The definition with which a master's units run: with the signer apart, while the cluster has two authorities. */
