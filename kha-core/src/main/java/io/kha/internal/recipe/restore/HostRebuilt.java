@@ -121,7 +121,10 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                         "restore",
                         "pods' volumes and Secrets stay mounted in the kubelet's root-dir " + folder,
                         "reboot the wiped nodes after the restore, one at a time")));
-        if (EtcdMember.healthyAmong(cluster.etcdMembers(), fleet).isEmpty()) {
+        // A restore that has begun to wipe has kept its snapshot, or has given this warning.
+        boolean begun = fleet.answering(cluster.etcdMembers()).stream()
+                .anyMatch(host -> fleet.seen(host).get(RestoreProgress.BEGUN).exists());
+        if (!begun && EtcdMember.healthyAmong(cluster.etcdMembers(), fleet).isEmpty()) {
             wiped.stream()
                     .filter(host -> fleet.seen(host).file(Notes.ETCD_FORMED).exists())
                     .limit(1)

@@ -9,9 +9,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
-import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -134,11 +132,11 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
 
     /** A stage needs all hosts joined, and a join would wait with the upgrade. */
     private static String joinFirst(Reviewer.Draft plan) {
-        var fleet = plan.fleet();
-        boolean joins = Trait.JOINS.isAmong(plan.steps())
-                || Stream.of(StepId.KUBEADM_JOIN, StepId.KUBEADM_JOIN_CONTROL_PLANE)
-                        .anyMatch(step -> PlannedFleet.postpones(fleet, step.id()));
-        return joins ? withRunningVersion(fleet).map(first -> first + ", then ").orElse("") : "";
+        return Trait.JOINS.isAmong(plan.steps())
+                ? withRunningVersion(plan.fleet())
+                        .map(first -> first + ", then ")
+                        .orElse("")
+                : "";
     }
 
     /** The advice to apply the definition without its upgrade; empty if it has none. */
