@@ -213,6 +213,15 @@ class AnyBackupTest {
     }
 
     @Test
+    void aRollBackWithoutAQuorumWarnsThatItKeepsNoSnapshot() {
+        build();
+        var backup = backUp();
+        stopAt("m2", "kubeadm upgrade", kha.plan(cluster.with(c -> c.kubernetes(NEW))));
+        List.of("m2", "m3").forEach(name -> fleet.host(name).stop("kubelet.service"));
+        says(kha.restore(cluster, backup).problems(), "keeps no snapshot");
+    }
+
+    @Test
     void aFailedUpgradeIsRolledBack_andNoOtherPlanBuildsOnWipedMasters() {
         build();
         var backup = backUp();
@@ -221,7 +230,9 @@ class AnyBackupTest {
         stopAt("m2", "script rebuild", kha.restore(cluster, backup));
         says(kha.plan(upgraded).errors(), "a restore was begun");
         fleet.host("m3").stop("kubelet.service");
-        says(kha.restore(cluster, backup).problems(), "keeps no snapshot");
+        assertFalse(
+                kha.restore(cluster, backup).problems().toString().contains("keeps no snapshot"),
+                "the first run has kept one");
         restores(kha.restore(cluster, backup), "m2");
         isAsDefined(false);
     }

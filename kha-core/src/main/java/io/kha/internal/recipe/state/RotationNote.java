@@ -9,7 +9,9 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -133,6 +135,10 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
     /** A stage needs all hosts joined, and a join would wait with the upgrade. */
     private static String joinFirst(Reviewer.Draft plan) {
         return Trait.JOINS.isAmong(plan.steps())
+                        || Stream.of(StepId.values())
+                                .map(StepId::id)
+                                .filter(Trait.JOINS::isOf)
+                                .anyMatch(id -> PlannedFleet.postpones(plan.fleet(), id))
                 ? withRunningVersion(plan.fleet())
                         .map(first -> first + ", then ")
                         .orElse("")
