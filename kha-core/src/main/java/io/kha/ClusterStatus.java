@@ -40,7 +40,7 @@ public final class ClusterStatus {
         this.hosts =
                 builder.hosts.values().stream().map(HostStatus.Builder::build).toList();
         this.otherNodes = builder.otherNodes.values().stream()
-                .map(HostStatus.Builder::build)
+                .map(node -> node.leavingIfAmong(builder.cluster.leaving()).build())
                 .toList();
         this.leaders = List.copyOf(builder.leaders.values());
         this.etcd = builder.members.values().stream()
@@ -100,7 +100,7 @@ public final class ClusterStatus {
                         + hosts.stream().map(HostStatus::name).toList()));
     }
 
-    /** Nodes of the cluster that are not in the definition. kha does not connect to their hosts. */
+    /** Nodes of the cluster that are leaving, or not in the definition. kha does not connect to their hosts. */
     public List<HostStatus> otherNodes() {
         return otherNodes;
     }

@@ -63,6 +63,17 @@ public final class DefinitionFiles {
     }
 
     /**
+     * Reads the cluster only for {@link Kha#renew}. The secrets of {@link #readForInspection} may be missing, and so may local charts,
+     * manifests, image archives and binaries. Nothing is downloaded.
+     */
+    public Cluster readForRenewal() {
+        var definition = DefinitionText.read(files, secrets, wording, Purpose.INSPECT);
+        definition.builder().values.forRenewal = true;
+        ManifestUrls.skip(definition.builder().values);
+        return Definition.cluster(definition, wording);
+    }
+
+    /**
      * Checks the definition and the local files that it names, without hosts or the network.
      *
      * @return the warnings, among them one for each URL and each missing secret or variable, which were not checked

@@ -39,6 +39,11 @@ public final class HostStatus {
         return values.outForRepair;
     }
 
+    /** Whether this is one of {@link ClusterStatus#otherNodes()} that the definition has in {@link Cluster#leaving()}. */
+    public boolean leaving() {
+        return values.leaving;
+    }
+
     /** Why kha did not reach the host; empty if it did. */
     public String unreachableReason() {
         return values.unreachableReason;
@@ -112,6 +117,7 @@ public final class HostStatus {
         private String address;
         private String unreachableReason = "";
         private boolean outForRepair;
+        private boolean leaving;
         private List<String> pressure = List.of();
         boolean holdsVersion;
 
@@ -150,6 +156,7 @@ public final class HostStatus {
             this(other.name, other.address, other.roles, Shown::visible);
             unreachableReason = other.unreachableReason;
             outForRepair = other.outForRepair;
+            leaving = other.leaving;
             os = other.os;
             node = other.node;
             ready = other.ready;
@@ -234,6 +241,12 @@ public final class HostStatus {
 
         void outForRepair() {
             outForRepair = true;
+        }
+
+        Builder leavingIfAmong(List<Host> hosts) {
+            leaving = hosts.stream()
+                    .anyMatch(host -> host.name().equals(name) || host.address().equals(address));
+            return this;
         }
 
         HostStatus build() {

@@ -108,7 +108,6 @@ final class Resources implements AutoCloseable {
                     plan,
                     recipe,
                     () -> inventories.fetched(plan.cluster(), progress, cancellation),
-                    () -> inventories.read(plan.cluster()),
                     absent,
                     restores);
         } catch (KhaException e) {
@@ -136,6 +135,10 @@ final class Resources implements AutoCloseable {
 
     Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) throws InterruptedException {
         var resolved = resolved(cluster);
+        var reached = engine.plan(resolved, ClusterJob.beforeRotation(stage));
+        if (!reached.errors().isEmpty()) {
+            return reached;
+        }
         return engine.plan(resolved, ClusterJob.rotate(inventories.fetched(resolved), stage, keys));
     }
 
@@ -148,7 +151,7 @@ final class Resources implements AutoCloseable {
                 .map(Host::name)
                 .toList();
         return engine.plan(
-                resolved, ClusterJob.renew(leaving, inventories.read(resolved), HostNames.of(resolved, absent)));
+                resolved, ClusterJob.renew(leaving, HostNames.of(resolved, absent)));
     }
 
     /** The job that applies a definition. */

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Work that has begun and not ended: it failed, was stopped, or is still running.
  *
- * @param kind {@code restore}, {@code rotation}, {@code upgrade}, {@code drain}, {@code settings}, {@code encryption}, {@code renewal}, or
+ * @param kind {@code restore}, {@code removal}, {@code rotation}, {@code upgrade}, {@code drain}, {@code settings}, {@code encryption}, {@code renewal}, or
  *     {@code apply} for the last apply as a whole. Later versions may add kinds
  * @param hosts the names of the hosts that have some of it left; empty if only the cluster as a whole is known to have
  * @param what the state, for people

@@ -15,6 +15,11 @@ final class Renew extends ChangingCommand {
     private Absent absent = new Absent();
 
     @Override
+    Cluster definition() {
+        return files().readForRenewal();
+    }
+
+    @Override
     Plan plan(Kha kha, Cluster cluster) {
         return kha.renew(cluster, absent.names());
     }

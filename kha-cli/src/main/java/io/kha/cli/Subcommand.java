@@ -31,7 +31,7 @@ abstract class Subcommand implements Callable<Integer> {
         return false;
     }
 
-    final Cluster definition() {
+    Cluster definition() {
         return onlyInspects() ? files().readForInspection() : files().read();
     }
 

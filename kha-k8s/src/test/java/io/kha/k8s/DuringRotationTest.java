@@ -18,6 +18,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.Rotation;
+import io.kha.Wording;
 import io.kha.fixtures.Fleets;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -216,6 +217,48 @@ class DuringRotationTest {
         assertTrue(!revived.errors().isEmpty(), revived::summary);
         var errors = kha.plan(outdated).errors().toString();
         assertTrue(errors.contains("missed a rotation"), errors);
+
+        var work = kha.status(outdated).unfinished();
+        assertEquals(
+                List.of("removal[" + m1 + "]"),
+                work.stream().map(it -> it.kind() + it.hosts()).toList());
+        var renewal = kha.renew(outdated);
+        advises(renewal.errors(), work.get(0).remedy());
+        assertFalse(renewal.summary().contains("ISSUE_NEW"), renewal::summary);
+        assertFalse(kha.verify(outdated).toString().contains("ISSUE_NEW"));
+        apply(kha.plan(cluster)).orThrow();
+        assertEquals(List.of(), kha.status(outdated).unfinished());
+    }
+
+    @ParameterizedTest
+    @EnumSource(Rotation.class)
+    void aDeadMasterIsOneError_afterOneRound(Rotation next) {
+        rotateUpTo(next);
+        dies(m1);
+        fleet.forget();
+        var plan = stage(next);
+        assertEquals(
+                List.of(m1.name()), plan.errors().stream().map(Problem::where).toList(), plan::summary);
+        advises(plan.errors(), ".leaving(..)");
+        assertEquals(1, fleet.executions().get(m2.name()));
+    }
+
+    @Test
+    void theCommandsMessagesHaveItsSpelling() {
+        rotateUpTo(Rotation.ISSUE_NEW);
+        cluster = Cluster.builder("prod")
+                .kubernetes("1.36.2")
+                .masters(m1, m2, m3)
+                .workers(w1)
+                .endpoint(cluster.endpoint())
+                .network(cluster.network())
+                .etcd(cluster.etcd())
+                .build(Wording.COMMAND);
+        var said = stage(Rotation.DISTRUST_OLD).errors() + " "
+                + kha.rotate(cluster, Rotation.ISSUE_NEW, Rotation.Key.ETCD_CA).errors()
+                + kha.status(cluster).unfinished();
+        assertTrue(said.contains("stage trust-both, so distrust-old is out of turn"), said);
+        assertFalse(said.contains("_"), said);
     }
 
     @ParameterizedTest

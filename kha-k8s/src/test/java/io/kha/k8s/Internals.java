@@ -74,7 +74,6 @@ final class Internals {
                     plan,
                     kha.recipe(),
                     () -> inventories.fetched(plan.cluster()),
-                    () -> inventories.read(plan.cluster()),
                     Set.of(),
                     restores);
         } catch (InterruptedException e) {

@@ -3,14 +3,19 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addons;
 import io.kha.Binaries;
 import io.kha.CertificateStatus;
 import io.kha.Cluster;
+import io.kha.Definition;
+import io.kha.DefinitionFiles;
 import io.kha.Etcd;
 import io.kha.Host;
+import io.kha.InvalidClusterException;
+import io.kha.KhaException;
 import io.kha.Kubeadm;
 import io.kha.Manifests;
 import io.kha.Outcome;
@@ -155,6 +160,61 @@ class RenewalAloneTest extends WithSeededHosts {
         renew(cluster, "m1");
         fleet.boot(fleet.host("m1"));
         assertEquals(List.of("m1"), due());
+    }
+
+    @Test
+    void noLocalFileIsNeeded_andNoApplyTakesSuchADefinition() {
+        running("init");
+        var yaml = """
+                programs: {folder: gone}
+                images: {archives: [gone.tar]}
+                addons:
+                  helm: gone/helm
+                  install:
+                    - {name: shop, chart: ./gone/shop}
+                    - {name: maps, manifests: gone/maps}
+                """;
+        var files = DefinitionFiles.of(write("base.yaml", Definition.toYaml(cluster)), write("more.yaml", yaml));
+        assertThrows(InvalidClusterException.class, files::read);
+        var defined = files.readForRenewal().with(c -> c.mastersRunPods(true));
+        fleet.advance(Duration.ofDays(350));
+        renew(defined);
+        assertEquals(List.of(), due());
+        var refused = assertThrows(KhaException.class, () -> kha.plan(defined));
+        assertTrue(refused.toString().contains("read for a renewal"), refused::toString);
+    }
+
+    @Test
+    void etcdIsAwaitedWithTheEtcdctlOfItsHost() {
+        running(c -> c.programs(InitLayout.WRITTEN.programs()));
+        fleet.advance(Duration.ofDays(350));
+        var plan = kha.renew(cluster);
+        assertFalse(fleet.host("m1").file("/usr/bin/etcdctl").exists());
+        assertTrue(plan.diff().contains("etcd has a quorum"), plan::diff);
+        renew(cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {350, 400})
+    void kubeadmGetsTheCommandOfTheRunningVersion(int days) {
+        running(c -> c.kubernetes("1.19.16"));
+        fleet.advance(Duration.ofDays(days));
+        var plan = kha.renew(cluster.with(c -> c.kubernetes("1.20.15")));
+        assertTrue(plan.diff().contains("kubeadm alpha certs renew"), plan::diff);
+        kha.apply(plan).orThrow();
+    }
+
+    @Test
+    void unitsAreAskedAtThePortsThatTheyHave() {
+        running("binaries");
+        given(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, Map.of("secure-port", "11259"))));
+        fleet.advance(Duration.ofDays(350));
+        var edited = cluster.with(c -> c.kubeadm(k -> k.kubelet(Map.of("healthzPort", 12248))
+                .extraArgs(Kubeadm.Component.SCHEDULER, Map.of("secure-port", "12259"))));
+        var plan = kha.renew(edited);
+        assertTrue(plan.toJson().contains(":11259"), plan::diff);
+        renew(edited);
+        assertEquals(List.of(), due());
     }
 
     @Test

@@ -76,6 +76,9 @@ class UnfinishedWorkTest extends WithSeededHosts {
                 List.of("m1"), report.findings().stream().map(Finding::host).toList());
         assertEquals("set .kubernetes(\"1.36.2\"), and apply the plan of kha.plan(cluster)", remedy());
         assertEquals(remedy(), report.findings().get(0).remedy());
+        assertEquals(
+                "Kubernetes 1.36.2 is not in place everywhere",
+                kha.status(cluster).unfinished().get(0).what());
         assertEquals(List.of("upgrade[m1, m2, m3, w1]", "apply[]"), unfinished());
 
         cluster = cluster.with(c -> c.kubernetes("1.36.2").maintenance(m -> m.holdWorkers(true)));
@@ -83,6 +86,14 @@ class UnfinishedWorkTest extends WithSeededHosts {
         assertEquals(List.of("upgrade[m2, m3]", "drain[m1]", "apply[]"), unfinished());
         assertEquals("apply the plan of kha.plan(cluster)", remedy());
         ended();
+    }
+
+    @Test
+    void aLeavingNodeIsToldFromAForgottenOne() {
+        var status = kha.status(cluster.with(c -> c.masters(m1, m2).workers(List.of()).leaving(List.of(w1))));
+        assertTrue(status.toString().matches("(?s).*are leaving:\nHOST[^\n]*\nw1 .*"), status::toString);
+        assertTrue(status.toString().matches("(?s).*the definition:\nHOST[^\n]*\nm3 .*"), status::toString);
+        assertTrue(status.toJson().contains("\"leaving\" : true"), status::toJson);
     }
 
     @Test

@@ -144,7 +144,7 @@ final class AddonCheck implements Check {
                     "use a later version, or drop the add-on");
         }
         if (!manifests.trouble().isEmpty()) {
-            findings.error(
+            findings.missing(
                     where + ".manifests",
                     Shown.reason(manifests.trouble()),
                     "the add-on's file, folder, URL or text must have Kubernetes objects, and nothing else");
@@ -169,7 +169,7 @@ final class AddonCheck implements Check {
                             + "; or let kha download it: " + findings.syntax(Remedy.DOWNLOADS));
         }
         helm.filter(path -> isArchive(path) || !Architecture.all(path).stream().allMatch(Files::isRegularFile))
-                .ifPresent(path -> findings.error(
+                .ifPresent(path -> findings.missing(
                         "addons.helm",
                         Shown.quoted(path.toString()) + (isArchive(path) ? " is an archive" : " is not a file"),
                         "give the path of the program helm, unpacked from its archive"));

@@ -27,7 +27,7 @@ final class ChartCheck {
         access(where, chart, findings);
         AddonCheck.namespace(where, chart, findings);
         if (!chart.trouble().isEmpty()) {
-            findings.error(
+            findings.missing(
                     where + ".values",
                     Shown.plain(chart.trouble()),
                     "give the values as one mapping in YAML, in UTF-8");
@@ -59,7 +59,7 @@ final class ChartCheck {
     private static void local(String where, Path path, Findings findings) {
         findings.text(where, path.toString());
         if (!Files.isRegularFile(path) && !Files.isRegularFile(path.resolve("Chart.yaml"))) {
-            findings.error(
+            findings.missing(
                     where,
                     Shown.quoted(path.toString()) + " is neither a file nor a folder with Chart.yaml",
                     "give a chart's archive or folder; or its name together with a repository and a version");

@@ -34,7 +34,7 @@ final class CloudCheck implements Check {
                     "use a later version, or remove cloudProvider");
         }
         if (!cloud.trouble().isEmpty()) {
-            findings.error(
+            findings.missing(
                     WHERE + ".controller",
                     Shown.reason(cloud.trouble()),
                     "give the file, the URL or the text of the cloud-controller-manager's manifest");

@@ -125,7 +125,7 @@ final class EtcdCheck implements Check {
     private static void programs(Path folder, Findings findings) {
         for (var program : List.of("etcd", "etcdctl")) {
             if (!Files.isRegularFile(folder.resolve(program))) {
-                findings.error(
+                findings.missing(
                         "etcd.programs",
                         program + " is not in " + Shown.quoted(folder.toString()),
                         "give a folder that holds etcd and etcdctl");

@@ -16,6 +16,7 @@ final class Findings {
     private final List<Problem> problems = new ArrayList<>();
     final boolean document;
     final Wording wording;
+    boolean needsFiles = true;
 
     /** Creates an empty collection. The remedies are for an author of a document, or for a programmer. */
     Findings(boolean document) {
@@ -34,6 +35,15 @@ final class Findings {
 
     void error(String where, String what, String remedy) {
         problems.add(Problem.error(where, what, remedy));
+    }
+
+    /** A file that an apply sends to hosts is missing or unusable. */
+    void missing(String where, String what, String remedy) {
+        if (needsFiles) {
+            error(where, what, remedy);
+        } else {
+            warning(where, what, remedy);
+        }
     }
 
     void warning(String where, String what, String remedy) {

@@ -184,7 +184,7 @@ final class NetworkCheck implements Check {
         if (cni.name().equals("install") && cni.addons().isEmpty()) {
             findings.error("network.install", "the list is empty", "list the network's charts and manifests");
         } else if (!cni.trouble().isEmpty()) {
-            findings.error(
+            findings.missing(
                     "network.manifest",
                     Shown.reason(cni.trouble()),
                     "give the file, the URL or the text of a network's manifest, such as Calico's");

@@ -12,7 +12,7 @@ final class Paths {
     static void exists(String where, Path path, Findings findings) {
         findings.text(where, path.toString());
         if (!Architecture.all(path).stream().allMatch(Files::isReadable)) {
-            findings.error(
+            findings.missing(
                     where,
                     Shown.quoted(path.toString()) + " does not exist or cannot be read",
                     "give the path of a file or folder of this machine");

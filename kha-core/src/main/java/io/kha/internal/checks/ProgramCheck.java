@@ -43,7 +43,7 @@ final class ProgramCheck implements Check {
         } else if (programs instanceof Programs.Archive archive) {
             findings.text("programs", archive.path().toString());
             if (!Architecture.all(archive.path()).stream().allMatch(Files::isRegularFile)) {
-                findings.error(
+                findings.missing(
                         "programs",
                         Shown.quoted(archive.path().toString()) + " is not a file",
                         "give the path of kubernetes-server-linux-<arch>.tar.gz");
@@ -68,7 +68,7 @@ final class ProgramCheck implements Check {
     private static void folder(Path path, List<String> needed, Findings findings) {
         findings.text("programs", path.toString());
         if (!Files.isDirectory(path)) {
-            findings.error(
+            findings.missing(
                     "programs",
                     Shown.quoted(path.toString()) + " is not a folder",
                     "give the path of a folder with "
@@ -79,7 +79,7 @@ final class ProgramCheck implements Check {
                 .filter(p -> ProgramFolder.find(path, p).isEmpty())
                 .toList();
         if (!missing.isEmpty()) {
-            findings.error(
+            findings.missing(
                     "programs",
                     Shown.quoted(path.toString()) + " lacks " + String.join(", ", missing),
                     "put them into this folder, or into kubernetes/server/bin inside it");

@@ -25,6 +25,7 @@ public final class Validation {
     }
 
     private static List<Problem> of(Draft draft, Instant now, Findings findings) {
+        findings.needsFiles = !draft.forRenewal();
         List<Check> checks = List.of(
                 new NameCheck(),
                 new VersionCheck(),

@@ -17,7 +17,7 @@ public final class HighlightsText {
 
     private HighlightsText() {}
 
-    /** At most nine lines. Each label gets one in turn, so that a hundred edits do not hide an effect. */
+    /** Nine lines, of which each label gets one in turn; more only for effects, since any may be an outage or a drain. */
     public static String brief(List<Highlight> highlights) {
         var sections = grouped(highlights, HighlightsText::label);
         var room = new int[sections.size()];
@@ -38,7 +38,7 @@ public final class HighlightsText {
 
     /** All of them under a heading; nothing if {@link #brief} has a line for each. */
     public static String whole(List<Highlight> highlights) {
-        return highlights.size() <= LINES
+        return brief(highlights).lines().count() >= highlights.size()
                 ? ""
                 : grouped(highlights, HighlightsText::label).stream()
                         .map(section -> labelled(section, texts(section)))
@@ -64,7 +64,7 @@ public final class HighlightsText {
 
     /** First the edits of one part of the definition share a line; then the last line takes all that is left. */
     private static List<String> fitted(List<Highlight> section, int room) {
-        if (section.size() <= room) {
+        if (section.size() <= room || section.get(0).kind().equals(Highlight.EFFECT)) {
             return texts(section);
         }
         var groups = grouped(section, HighlightsText::part);

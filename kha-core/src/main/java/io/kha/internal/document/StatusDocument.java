@@ -72,6 +72,9 @@ public final class StatusDocument {
         if (host.outForRepair()) {
             json.put("outForRepair", true);
         }
+        if (host.leaving()) {
+            json.put("leaving", true);
+        }
         if (host.holdsVersion()) {
             json.put("holdsVersion", true);
         }

@@ -5,6 +5,7 @@ import io.kha.ClusterStatus;
 import io.kha.EtcdMemberStatus;
 import io.kha.HostStatus;
 import io.kha.Leader;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextTable;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,10 +32,9 @@ public final class StatusText {
     public static String of(ClusterStatus status) {
         var text = new StringBuilder(summary(status)).append("\n\n").append(leaders(status.leaders()));
         text.append('\n').append(hosts(status.hosts(), status.apiVersion()));
-        if (!status.otherNodes().isEmpty()) {
-            text.append("\nNodes that are not in the definition:\n")
-                    .append(hosts(status.otherNodes(), status.apiVersion()));
-        }
+        Lists.grouped(status.otherNodes(), node -> node.leaving() ? "leaving" : "not in the definition")
+                .forEach((what, nodes) ->
+                        text.append("\nNodes that are " + what + ":\n").append(hosts(nodes, status.apiVersion())));
         text.append('\n').append(etcd(status.etcd(), status.at()));
         if (!status.certificates().isEmpty()) {
             text.append('\n').append(certificates(status.certificates(), status.at()));

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Programs;
 import io.kha.internal.model.Charts;
+import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.userfiles.ProgramFolder;
 import io.kha.step.Inventory;
@@ -50,6 +51,10 @@ public final class InventoryReader implements AutoCloseable {
     /** Reads the programs and images of a cluster. */
     public Inventory read(Cluster cluster) {
         cache.requireOpen();
+        if (Draft.of(cluster).forRenewal()) {
+            throw new KhaException("the definition was read for a renewal, and may lack files that this call needs:"
+                    + " read it with DefinitionFiles.read()");
+        }
         try {
             var all = programs(cluster);
             var machines = new TreeMap<>(all.machines());

@@ -68,7 +68,8 @@ public record Draft(
         Maintenance maintenance,
         @Nullable Hardening hardening,
         @Nullable Binaries binaries,
-        SshLogin ssh) {
+        SshLogin ssh,
+        boolean forRenewal) {
 
     private static final VarHandle OF_CLUSTER = field("draft", Draft.class);
 

@@ -61,6 +61,9 @@ public final class MutableDraft {
     public @Nullable Hardening hardening;
     public @Nullable Binaries binaries;
     public SshLogin ssh = SshLogin.defaults();
+
+    /** Whether the files that an apply sends may be missing. */
+    public boolean forRenewal;
     private @Nullable Draft earlier;
 
     MutableDraft(String name) {
@@ -98,6 +101,7 @@ public final class MutableDraft {
         hardening = draft.hardening();
         binaries = draft.binaries();
         ssh = draft.ssh();
+        forRenewal = draft.forRenewal();
     }
 
     public void changeDownloads(UnaryOperator<Downloads> change) {
@@ -153,6 +157,7 @@ public final class MutableDraft {
                 maintenance,
                 hardening,
                 binaries,
-                ssh);
+                ssh,
+                forRenewal);
     }
 }

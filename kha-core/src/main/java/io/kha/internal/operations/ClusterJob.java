@@ -78,14 +78,19 @@ public record ClusterJob(
     }
 
     /** See {@link RenewalRecipe#of}. */
-    public static Job renew(List<String> leaving, Inventory inventory, Set<String> absent) {
-        return new ClusterJob(RENEW, leaving, RenewalRecipe.of(leaving), inventory, absent);
+    public static Job renew(List<String> leaving, Set<String> absent) {
+        return new ClusterJob(RENEW, leaving, RenewalRecipe.of(leaving), Inventory.EMPTY, absent);
     }
 
     /** A stage of a rotation, which needs all hosts. */
     public static Job rotate(Inventory inventory, Rotation stage, Rotation.Key... keys) {
         var arguments = Stream.concat(Stream.of(stage), Stream.of(keys)).toList();
         return new ClusterJob(ROTATE, arguments, RotationRecipe.of(stage, keys), inventory, Set.of());
+    }
+
+    /** See {@link RotationRecipe#hostsAnswer}. */
+    public static Job beforeRotation(Rotation stage) {
+        return new ClusterJob(ROTATE, List.of(stage), RotationRecipe.hostsAnswer(stage), Inventory.EMPTY, Set.of());
     }
 
     /** Adds the steps of a restore to the job that applies the definition. */
@@ -146,11 +151,10 @@ public record ClusterJob(
      * The job that has made a plan.
      *
      * @param recipe the recipe that applies definitions
-     * @param inventory is not asked for a reset, which must work without the definition's files
-     * @param named the same without downloads, for a job that sends no program
+     * @param inventory is not asked for a reset or a renewal, which must work without the definition's files
      * @param more the names of hosts that are allowed to be absent, in addition to those of the plan
      */
-    public static Job of(Plan plan, Recipe recipe, Files inventory, Files named, Set<String> more, Restores restores)
+    public static Job of(Plan plan, Recipe recipe, Files inventory, Set<String> more, Restores restores)
             throws InterruptedException {
         var absent = new HashSet<>(plan.absent());
         absent.addAll(more);
@@ -162,7 +166,7 @@ public record ClusterJob(
                 + Shown.plain(String.join(" ", name)) + "): plan again");
         return switch (name.get(0)) {
             case APPLY -> apply(recipe, inventory.get(), absent);
-            case RENEW -> renew(arguments, named.get(), absent);
+            case RENEW -> renew(arguments, absent);
             case RESET_CLUSTER -> resetCluster(absent);
             case RESET_HOSTS ->
                 resetHosts(arguments.stream().map(plan.cluster()::host).toList(), absent);

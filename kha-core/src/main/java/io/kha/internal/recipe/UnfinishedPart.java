@@ -15,6 +15,7 @@ import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.renewal.RenewalRead;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
+import io.kha.internal.recipe.rotation.StaleMasters;
 import io.kha.internal.recipe.settings.EncryptionStage;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
@@ -32,6 +33,7 @@ import io.kha.step.StatusPart;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +44,7 @@ final class UnfinishedPart implements StatusPart {
     private record Marked(String kind, String what, List<Unfinished> markers) {}
 
     private static final Marked UPGRADE = new Marked(
-            "upgrade", "the new version is not in place everywhere", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
+            "upgrade", "is not in place everywhere", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
     private static final Marked RENEWAL = new Marked(
             "renewal",
             "programs may still use their earlier certificates",
@@ -77,7 +79,7 @@ final class UnfinishedPart implements StatusPart {
         reads.add(VersionsCheck.kubeletRead(scope.cluster()));
         ALL.forEach(work -> work.markers.forEach(marker -> reads.add(marker.read())));
         return scope.cluster().masters().contains(scope.host())
-                ? Lists.concat(reads, Pending.versionReads(), Lists.with(History.READS, RotationNote.READ))
+                ? Lists.concat(reads, Pending.versionReads(), History.READS, StaleMasters.READS)
                 : reads;
     }
 
@@ -92,8 +94,14 @@ final class UnfinishedPart implements StatusPart {
         if (!restore.isEmpty()) {
             return; // any other command would be refused
         }
+        var stale = StaleMasters.names(fleet);
+        if (!stale.isEmpty()) {
+            status.unfinished(
+                    "removal", stale, StaleMasters.WHAT, StaleMasters.remedy(String.join(", ", stale), fleet));
+            return; // its markers and its version are out of date too
+        }
         RotationNote.of(fleet)
-                .ifPresent(note -> status.unfinished("rotation", List.of(), note.state(), note.remedy(cluster)));
+                .ifPresent(note -> status.unfinished("rotation", List.of(), note.state(fleet), note.remedy(cluster)));
         var versions = VersionsCheck.running(fleet);
         for (var work : ALL) {
             var hosts = fleet.answering(cluster.hosts()).stream()
@@ -105,7 +113,8 @@ final class UnfinishedPart implements StatusPart {
                     .toList();
             if (!hosts.isEmpty()) {
                 var remedy = work.equals(RENEWAL) ? Remedy.RENEW.applied(cluster) : VersionsCheck.remedy(fleet);
-                status.unfinished(work.kind, hosts, work.what, remedy);
+                var what = work.equals(UPGRADE) ? target(versions, cluster) + " " + work.what : work.what;
+                status.unfinished(work.kind, hosts, what, remedy);
             }
         }
         History.of(fleet)
@@ -113,6 +122,11 @@ final class UnfinishedPart implements StatusPart {
                 .filter(last -> !last.ended())
                 .ifPresent(last -> status.unfinished(
                         "apply", List.of(), Highlights.named(last) + " has not ended", VersionsCheck.remedy(fleet)));
+    }
+
+    /** The definition may have been reverted, and no control plane may have the new version yet. */
+    private static String target(Map<Host, Version> controlPlanes, Cluster cluster) {
+        return "Kubernetes " + Collections.max(Lists.with(List.copyOf(controlPlanes.values()), cluster.kubernetes()));
     }
 
     private static boolean isBehind(Seen seen, Map<Host, Version> controlPlanes, Cluster cluster) {

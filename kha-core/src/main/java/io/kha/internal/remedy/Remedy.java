@@ -222,6 +222,11 @@ public enum Remedy {
         return filled(command.replace("`", ""), Wording.COMMAND, arguments);
     }
 
+    /** Returns a constant, such as a stage or a key of a rotation, as whoever has given the fleet's cluster writes it. */
+    public static String spelled(Enum<?> constant, Fleet fleet) {
+        return filled("%s", fleet.cluster().wording(), new Object[] {constant});
+    }
+
     private static String filled(String form, Wording wording, Object[] arguments) {
         return form.formatted(Stream.of(arguments)
                 .map(each -> wording == Wording.JAVA ? forJava(each) : forCommand(each))

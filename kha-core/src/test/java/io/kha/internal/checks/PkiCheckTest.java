@@ -102,7 +102,8 @@ class PkiCheckTest {
                                 draft.maintenance(),
                                 null,
                                 null,
-                                draft.ssh()),
+                                draft.ssh(),
+                                false),
                         findings);
         return findings.all();
     }

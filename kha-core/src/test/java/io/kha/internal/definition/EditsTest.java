@@ -44,6 +44,15 @@ class EditsTest {
     }
 
     @Test
+    void noEffectIsCut() {
+        var effects = IntStream.range(0, 12)
+                .mapToObj(i -> Highlight.of(Highlight.EFFECT, "drain", "", "", List.of(), "drains the worker " + i))
+                .toList();
+        assertEquals(12, HighlightsText.brief(effects).lines().count());
+        assertEquals("", HighlightsText.whole(effects));
+    }
+
+    @Test
     void aFileWithAnotherContent() {
         var text = "system: {files: {/etc/a.conf: {file: a.conf}}}";
         assertEquals(

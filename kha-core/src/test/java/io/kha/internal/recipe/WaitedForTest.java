@@ -11,6 +11,7 @@ import io.kha.internal.logs.Awaiting;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.releases.Release;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ class WaitedForTest {
             .programs(Programs.present()));
 
     private Suspects ofRenewal(boolean expired) {
-        var script = new StaticPods(cluster).renew(cluster.masters().get(0), expired);
+        var script = new StaticPods(cluster).renew(cluster.masters().get(0), Release.of(cluster), expired);
         return WaitedFor.by(script.detached(Duration.ofMinutes(1), Map.of()), cluster);
     }
 

@@ -153,7 +153,8 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                         .files());
         files.replaceAll((path, wanted) -> seen.text(path));
         var ops = new Service(program.unit(), files, List.of(), uses).started(seen, false);
-        return isOff(seen) || (ops.isEmpty() && health().isWell(seen)) ? List.of() : Lists.with(ops, health().await());
+        var health = new UnitHealth(program, host, cluster, Optional.of(String.join("\n", files.values())));
+        return isOff(seen) || (ops.isEmpty() && health.isWell(seen)) ? List.of() : Lists.with(ops, health.await());
     }
 
     private List<Op> ops(Seen seen, boolean known) {

@@ -15,22 +15,43 @@ import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** How a program of a cluster from binaries tells that it is well. Asked with kubectl, which every node has. */
-public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
+/**
+ * How a program of a cluster from binaries tells that it is well. Asked with kubectl, which every node has.
+ *
+ * @param files the text of the files that the program runs with; empty if it has the definition's settings
+ */
+public record UnitHealth(UnitProgram program, Host host, Cluster cluster, Optional<String> files) {
+    private static final Pattern FLAG = Pattern.compile("--([a-z-]+)=([^\\s\"\\\\]*)");
+    private static final Pattern FIELD = Pattern.compile("(?m)^(\\w+): [\"']?([^\\s\"']*)");
+
     /** A leader writes its lock every two seconds. Twice in a row, because a process that ends as soon as it leads writes once. */
     private static final String RENEWED =
             "was=$(\"$@\") || exit; for turn in 1 2; do sleep 3; now=$(\"$@\") && [ \"$was\" != \"$now\" ] || exit; was=$now; done";
 
     private static final String READY = "sleep \"$0\"; [[ $(\"$@\") = *KubeletReady* ]]";
 
+    public UnitHealth(UnitProgram program, Host host, Cluster cluster) {
+        this(program, host, cluster, Optional.empty());
+    }
+
+    private Map<String, String> settings(Pattern written, Map<String, ?> defined) {
+        var settings = new HashMap<String, String>();
+        files.ifPresentOrElse(
+                text -> written.matcher(text).results().forEach(found -> settings.put(found.group(1), found.group(2))),
+                () -> defined.forEach((name, value) -> settings.put(name, String.valueOf(value))));
+        return settings;
+    }
+
     /** The URL at which the program answers its own host; empty if the program serves nothing. */
     Optional<String> server() {
-        var flags = program.flags(cluster, host, NodeFlags.Found.NOTHING);
+        var flags = settings(FLAG, program.flags(cluster, host, NodeFlags.Found.NOTHING));
         var manager = program == UnitProgram.CONTROLLER_MANAGER;
         return switch (program) {
             case APISERVER -> Optional.of(Names.apiserver(host, cluster));
@@ -53,15 +74,15 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster) {
                         flags.getOrDefault(
                                 "healthz-port", field(cluster.node(host).kubelet(), "healthzPort", "10248")));
             case PROXY ->
-                cluster.kubeadm().kubeProxy().containsKey("healthzBindAddress")
+                settings(FIELD, cluster.kubeadm().kubeProxy()).containsKey("healthzBindAddress")
                         ? Optional.empty()
                         : url("http", "127.0.0.1", "10256");
             case FLANNELD -> Optional.empty();
         };
     }
 
-    private static String field(Map<String, Object> fields, String name, String otherwise) {
-        return fields.getOrDefault(name, otherwise).toString();
+    private String field(Map<String, Object> fields, String name, String otherwise) {
+        return settings(FIELD, fields).getOrDefault(name, otherwise);
     }
 
     private Optional<String> url(String scheme, String address, String port) {

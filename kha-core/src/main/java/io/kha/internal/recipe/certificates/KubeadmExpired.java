@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.MaintenanceStep;
@@ -42,6 +43,7 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
         var reads = new ArrayList<>(Roles.reads());
         needed(scope.cluster()).forEach(reads::add);
         reads.add(UNFINISHED.read());
+        reads.addAll(Pending.MANIFESTS);
         return reads;
     }
 
@@ -56,7 +58,7 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
         var changed = new ArrayList<>(KubeadmRenewed.CHANGED);
         StackedEtcd.certificates(cluster).forEach(changed::add);
         var renew = new StaticPods(cluster)
-                .renew(seen.host(), true)
+                .renew(seen.host(), KubeadmRenewed.running(seen, fleet), true)
                 .detached(Duration.ofMinutes(15), ApiLists.disturbedAnd(changed));
         return Decision.change(reason.get(), UNFINISHED.around(List.of(NodeBack.AWAITED.begin(), renew)));
     }

@@ -2,18 +2,22 @@ package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -74,6 +78,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         reads.addAll(CERTIFICATES);
         StackedEtcd.certificates(scope.cluster()).forEach(reads::add);
         reads.add(UNFINISHED.read());
+        reads.addAll(Pending.MANIFESTS);
         return reads;
     }
 
@@ -91,11 +96,20 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
             return Decision.satisfied();
         }
         Op renew = new StaticPods(cluster)
-                .renew(seen.host(), false)
+                .renew(seen.host(), running(seen, fleet), false)
                 .detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
         Predicate<Host> expired = master ->
                 Expiry.passed(certificates(cluster), fleet.seen(master), fleet).isPresent();
         return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
+    }
+
+    /** The release of a master's control plane. Its kubeadm is of that release or the next, which still has the same command. */
+    static Release running(Seen master, Fleet fleet) {
+        var seen = PlannedFleet.advisory(fleet).seen(master.host());
+        return Known.orEmpty(() -> Pending.manifestVersion(seen, fleet.cluster()))
+                .flatMap(KubeletSkew::version)
+                .map(Release::new)
+                .orElse(Release.of(fleet.cluster()));
     }
 
     private static Stream<Read.Certificates> certificates(Cluster cluster) {

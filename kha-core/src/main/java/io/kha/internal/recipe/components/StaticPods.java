@@ -72,7 +72,7 @@ public record StaticPods(Cluster cluster) implements Components {
      *
      * @param expired whether the programs serve nobody; then they end at once, and nothing waits for them
      */
-    public HostScript renew(Host master, boolean expired) {
+    public HostScript renew(Host master, Release running, boolean expired) {
         var names = "apiserver apiserver-kubelet-client front-proxy-client " + KUBECONFIGS
                 + (cluster.etcd().isStacked()
                         ? " etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client"
@@ -80,12 +80,12 @@ public record StaticPods(Cluster cluster) implements Components {
         // Expired certificates are renewed without a wait. The kubelet ends again and again until the next step.
         return HostScript.of("renew", expired ? AT_ONCE : "in-turn", names)
                 .awaiting(expired ? Awaiting.NOTHING : Awaiting.MASTER)
-                .with(renewal())
+                .with(renewal(running))
                 .restarting(master, cluster);
     }
 
-    private List<String> renewal() {
-        return List.of(Release.of(cluster).renewCertificate().split(" "));
+    private static List<String> renewal(Release release) {
+        return List.of(release.renewCertificate().split(" "));
     }
 
     @Override
@@ -101,7 +101,7 @@ public record StaticPods(Cluster cluster) implements Components {
                 .with(restarted)
                 .awaiting(Awaiting.staticPods(restarted))
                 .restarting(seen.host(), cluster)
-                .defining("renew", renewal());
+                .defining("renew", renewal(Release.of(cluster)));
         if (authority) {
             var signer = keys.stage() == Rotation.DISTRUST_OLD ? CaFiles.CLUSTER.certificate() : RotationNote.SIGNER;
             script = withFlag(script, seen, MANAGER, "cluster-signing-cert-file", signer);

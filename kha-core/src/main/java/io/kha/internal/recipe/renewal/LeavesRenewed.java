@@ -6,6 +6,7 @@ import io.kha.internal.recipe.binaries.UnitCertificates;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.etcd.EtcdCertificates;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.pki.EtcdClientCertificate;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
@@ -16,12 +17,16 @@ import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Content;
 import io.kha.transport.Read;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,6 +34,8 @@ import java.util.Optional;
  * is never without its certificate, and need not wait for an absent one.
  */
 final class LeavesRenewed extends NamedStep implements MaintenanceStep {
+    private static final Read.File ETCDCTL = Read.file(EtcdProgram.path("etcdctl", true));
+
     LeavesRenewed() {
         super(StepId.RENEW_CERTIFICATES, "kha's certificates do not expire soon");
     }
@@ -45,6 +52,7 @@ final class LeavesRenewed extends NamedStep implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(ServingCertificate.reads(scope));
+        reads.add(ETCDCTL);
         for (var leaf : leaves(scope.host(), scope.cluster())) {
             reads.addAll(leaf.reads());
             if (OutsideAuthority.outside(scope.cluster())) {
@@ -75,11 +83,20 @@ final class LeavesRenewed extends NamedStep implements MaintenanceStep {
             }
             ops.addAll(leaf.extended(seen, fleet));
         }
-        var member = EtcdMember.of(host, fleet);
+        var member = new EtcdMember(cluster, host, sentEarlier(seen));
         if (!Collections.disjoint(due, EtcdCertificates.leaves(host))
                 && member.healthy(PlannedFleet.advisory(fleet).seen(host))) {
             ops.add(member.awaitHealthy()); // so a bad certificate stays on one member
         }
         return Decision.of("a certificate has expired, or expires soon", ops);
+    }
+
+    /** A renewal reads no local binaries, so the host tells whether its etcdctl is from kha or from a package. */
+    private static Inventory sentEarlier(Seen seen) {
+        var file = seen.get(ETCDCTL);
+        return file.isFile()
+                ? new Inventory(
+                        Map.of("etcdctl", new Content.Local(Path.of("etcdctl"), 0, file.sha256())), Map.of(), List.of())
+                : Inventory.EMPTY;
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.renewal;
 
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.SettingsKept;
 import io.kha.internal.recipe.etcd.StackedEtcdKept;
@@ -10,10 +11,11 @@ import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.pki.AuthoritiesPlaced;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
-import io.kha.internal.recipe.pki.ServiceAccountKeysPlaced;
+import io.kha.internal.recipe.rotation.StaleMasters;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reviewer;
@@ -39,6 +41,7 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
                 new AuthoritiesPlaced().reads(scope),
                 new SettingsKept().reads(scope),
                 new StackedEtcdKept().reads(scope),
+                StaleMasters.READS,
                 Pending.DOCUMENTS);
     }
 
@@ -55,6 +58,10 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
                     "kubernetes",
                     "kha does not renew the certificates of kubeadm " + cluster.kubernetes(),
                     "verify the cluster: the findings say how to renew each by hand");
+        }
+        var stale = StaleMasters.refusal(fleet);
+        if (stale.isPresent()) {
+            return stale.get();
         }
         boolean signs = OutsideAuthority.outside(cluster)
                 || CaFiles.of(cluster).stream()
@@ -84,6 +91,10 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
     /** A rotation has the same rules as in an apply. */
     @Override
     public Review review() {
-        return new ServiceAccountKeysPlaced().review();
+        return new Review(
+                Topic.ROTATION,
+                plan -> Known.orEmpty(() -> StaleMasters.refusal(plan.fleet())).isPresent()
+                        ? List.of()
+                        : RotationNote.review(plan));
     }
 }

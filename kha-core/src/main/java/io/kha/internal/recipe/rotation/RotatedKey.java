@@ -107,6 +107,19 @@ record RotatedKey(Rotation.Key key) {
         return master.file(aside("new.pem")).exists();
     }
 
+    /** The reads for {@link #hasEnded}. */
+    Stream<Read<?>> endReads() {
+        return Stream.of(Read.text(trusted()), Read.text(aside("new.pem")));
+    }
+
+    /** Whether a master trusts only the key that another still has aside, and has cleared its own copy. */
+    boolean hasEnded(Seen master, Seen other) {
+        var next = other.text(aside("new.pem"));
+        return !next.isEmpty()
+                && master.text(trusted()).equals(next)
+                && master.text(aside("new.pem")).isEmpty();
+    }
+
     /** Gives a master the new key. The last file shows that all are there. */
     List<Op> make(Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();

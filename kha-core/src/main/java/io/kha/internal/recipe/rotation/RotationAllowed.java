@@ -37,7 +37,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,7 +119,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (!other.isEmpty()) {
             return Decision.refused(
                     WHERE,
-                    "the definition gives another authority than the rotation has begun with: " + other,
+                    "the definition gives another authority than the rotation has begun with: "
+                            + RotationNote.spelled(other, fleet),
                     "end this rotation with the definition of its first stage, then rotate again");
         }
         if (note.map(RotationNote::keys).orElse(keys).contains(Rotation.Key.ETCD_CA)
@@ -136,7 +136,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (note.isPresent() && !sameKeys(note.get())) {
             return Decision.refused(
                     WHERE,
-                    note.get().state() + ", but this call names " + new TreeSet<>(keys),
+                    note.get().state(fleet) + ", but this call names " + RotationNote.spelled(keys, fleet),
                     "all keys of a rotation go through its stages together: "
                             + note.get().remedy(fleet.cluster()));
         }
@@ -146,7 +146,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (note.isPresent() && note.get().next() != stage) {
             return Decision.refused(
                     WHERE,
-                    note.get().state() + ", so " + stage + " is out of turn",
+                    note.get().state(fleet) + ", so " + Remedy.spelled(stage, fleet) + " is out of turn",
                     note.get().remedy(fleet.cluster()));
         }
         return note.map(last -> new RotationProven(last.stage()).decide(seen, fleet))
@@ -223,7 +223,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
             return Decision.refused(
                     WHERE,
                     "kha does not rotate the authority of an existing etcd",
-                    "leave ETCD_CA out; to change the apiservers' credentials, give new ones to "
+                    "leave " + Remedy.spelled(Rotation.Key.ETCD_CA, fleet)
+                            + " out; to change the apiservers' credentials, give new ones to "
                             + Remedy.EXISTING_ETCD.in(fleet) + " and apply a plan");
         }
         if (seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()) {

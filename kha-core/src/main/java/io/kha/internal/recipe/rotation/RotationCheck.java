@@ -10,13 +10,19 @@ import java.util.List;
 /** Warns of a rotation that is under way: until its end the cluster trusts the old keys. */
 public final class RotationCheck extends NamedCheck {
     public RotationCheck() {
-        super("pki/rotation", Cluster::masters, List.of(RotationNote.READ));
+        super("pki/rotation", Cluster::masters, StaleMasters.READS);
     }
 
     @Override
     public List<Finding> findings(Fleet fleet) {
+        var stale = StaleMasters.names(fleet);
+        if (!stale.isEmpty()) {
+            return stale.stream()
+                    .map(name -> error(name, StaleMasters.WHAT, StaleMasters.remedy(name, fleet)))
+                    .toList();
+        }
         return RotationNote.of(fleet).stream()
-                .map(note -> warning(fleet.cluster().name(), note.state(), note.remedy(fleet.cluster())))
+                .map(note -> warning(fleet.cluster().name(), note.state(fleet), note.remedy(fleet.cluster())))
                 .toList();
     }
 }

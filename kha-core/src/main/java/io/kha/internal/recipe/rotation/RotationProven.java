@@ -4,6 +4,7 @@ import io.kha.Rotation;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -51,7 +52,7 @@ record RotationProven(Rotation stage) implements Step {
                 ? Decision.satisfied()
                 : Decision.refused(
                         seen.host().name(),
-                        "these files have not come through the stage " + stage + ": " + String.join(", ", behind),
+                        "these files have not come through the stage " + Remedy.spelled(stage, fleet) + ": " + String.join(", ", behind),
                         "remove " + RotationStep.MARKERS + "* on the host, and apply that stage again");
     }
 

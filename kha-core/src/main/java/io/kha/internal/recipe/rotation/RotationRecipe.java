@@ -16,12 +16,18 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubectlUsers;
+import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +43,26 @@ public final class RotationRecipe {
             Stream.of(Rotation.Key.values()).map(RotatedKey::new).toList();
 
     private RotationRecipe() {}
+
+    /**
+     * Only reaches the hosts. A stage needs them all, and its own plan would wait for a dead one several times: for the downloads, over
+     * SSH, and through etcd and the API.
+     */
+    public static Recipe hostsAnswer(Rotation stage) {
+        return Recipe.of(List.of(on(Cluster::hosts, new Answers(StepId.STAGE_ALLOWED.in(stage), "the host answers"))));
+    }
+
+    private record Answers(String id, String title) implements Step {
+        @Override
+        public List<Read<?>> reads(Scope scope) {
+            return Ownership.READS;
+        }
+
+        @Override
+        public Decision decide(Seen seen, Fleet fleet) {
+            return Decision.satisfied();
+        }
+    }
 
     /** Each step ends on all hosts before the next begins. */
     public static Recipe of(Rotation stage, Rotation.Key... named) {

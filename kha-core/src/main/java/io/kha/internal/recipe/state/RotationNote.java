@@ -18,6 +18,7 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -93,8 +94,13 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return stage == Rotation.ISSUE_NEW && !done;
     }
 
-    public String state() {
-        return "the rotation of " + keys + " has " + (done ? "ended" : "begun") + " the stage " + stage;
+    public String state(Fleet fleet) {
+        return "the rotation of " + spelled(keys, fleet) + " has " + (done ? "ended" : "begun") + " the stage "
+                + Remedy.spelled(stage, fleet);
+    }
+
+    public static List<String> spelled(Collection<Rotation.Key> keys, Fleet fleet) {
+        return keys.stream().sorted().map(key -> Remedy.spelled(key, fleet)).toList();
     }
 
     public String remedy(Cluster cluster) {
@@ -115,7 +121,7 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
             }
             var remedy = joinFirst(plan) + note.remedy(plan.fleet().cluster());
             if (Trait.ENDS_RESTORE.isIn(plan.recipe()) && Trait.NEEDS_ONE_AUTHORITY.isAmong(plan.steps())) {
-                return List.of(Problem.error("rotation", note.state(), remedy)); // no part of an undo can wait
+                return List.of(Problem.error("rotation", note.state(plan.fleet()), remedy)); // no part of an undo can wait
             }
             for (var step : plan.steps()) {
                 if (!note.isOver() && Trait.NEEDS_ONE_AUTHORITY.isOf(step.id())) {
@@ -124,7 +130,7 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                     plan.postpone(step.id(), "the rotation's stage has to end first", remedy);
                 }
             }
-            return List.of(Problem.warning("rotation", note.state(), remedy));
+            return List.of(Problem.warning("rotation", note.state(plan.fleet()), remedy));
         } catch (UnknownRead u) {
             return u.why() == UnknownRead.Why.UNASKED
                     ? List.of()
