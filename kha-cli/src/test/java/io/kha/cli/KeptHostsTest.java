@@ -51,6 +51,19 @@ class KeptHostsTest {
         return Files.writeString(folder.resolve("cluster.yaml"), text);
     }
 
+    private void writeWeb(String volumes) throws IOException {
+        Files.writeString(folder.resolve("web.yaml"), """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: web, namespace: default}
+                spec:
+                  selector: {matchLabels: {app: web}}
+                  template:
+                    metadata: {labels: {app: web}}
+                    spec: {containers: [{name: web, image: web}], volumes: %s}
+                """.formatted(volumes));
+    }
+
     private SimulatedFleet fleet() {
         return SimulatedFleet.keptIn(folder, List.of(Host.of("10.0.0.11")));
     }
@@ -102,16 +115,7 @@ class KeptHostsTest {
 
     @Test
     void lossesAreAcceptedByKind_inSavedPlansAndStages_butNeverAHost() throws IOException {
-        Files.writeString(folder.resolve("web.yaml"), """
-                apiVersion: apps/v1
-                kind: Deployment
-                metadata: {name: web, namespace: default}
-                spec:
-                  selector: {matchLabels: {app: web}}
-                  template:
-                    metadata: {labels: {app: web}}
-                    spec: {containers: [{name: web, image: web}], volumes: [{name: cache, emptyDir: {}}]}
-                """);
+        writeWeb("[{name: cache, emptyDir: {}}]");
         var newer = ONE_MASTER + "workers: [10.0.0.21]\naddons: {install: [{name: web, manifests: web.yaml}]}\n";
         var older = newer.replace("1.36.4", "1.34.3");
         define(older + "system: {files: {/etc/note: {text: a}}}");
@@ -161,8 +165,9 @@ class KeptHostsTest {
         kha(0, "simulate --off 10.0.0.11");
         kha(1, "plan", "--absent ip-10-0-0-11");
         define(text.replace("1.36.4", "1.37.2"));
-        kha(1, "plan", "an upgrade needs all masters, but ip-10-0-0-11 does not answer");
-        kha(2, "apply --yes --absent ip-10-0-0-11", "the rest is postponed");
+        var advice = kha(1, "plan", "an upgrade needs all masters, but ip-10-0-0-11 does not answer", "--absent");
+        assertFalse(advice.contains("add all masters"), advice);
+        kha(2, "apply --yes --absent ip-10-0-0-11", "all programs keep running", "the rest is postponed");
         kha(2, "plan --absent ip-10-0-0-11", "no changes now, other work is postponed");
 
         text = text.replace("10.0.0.11", "10.0.0.14");
@@ -187,14 +192,7 @@ class KeptHostsTest {
     @Test
     void anUpgradeIsTakenBackAsTheManualSays() throws IOException {
         var text = ONE_MASTER + "workers: [10.0.0.21]\naddons: {install: [{name: web, manifests: web.yaml}]}";
-        Files.writeString(folder.resolve("web.yaml"), """
-                apiVersion: apps/v1
-                kind: Deployment
-                metadata: {name: web, namespace: default}
-                spec:
-                  selector: {matchLabels: {app: web}}
-                  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: "web:1"}]}}
-                """);
+        writeWeb("[]");
         define(text);
         kha(0, "apply --yes");
         define(text.replace("1.36.4", "1.37.2"));
