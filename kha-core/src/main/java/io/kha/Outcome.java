@@ -23,7 +23,7 @@ public sealed interface Outcome {
      * A step failed. Steps that were running on other hosts have finished.
      *
      * @param failure why the step failed
-     * @param changes the number of steps that changed something before the failure
+     * @param changes the number of steps that were needed and are finished; none of them is among the remaining ones
      * @param remaining the steps that were not applied; to continue, plan again
      */
     record Failed(Failure failure, int changes, Plan remaining) implements Outcome {
@@ -41,7 +41,7 @@ public sealed interface Outcome {
     /**
      * The apply was cancelled, its {@link MaintenanceWindow} is closed, or it has done all but what its plan {@linkplain Plan#postponed() postpones}.
      *
-     * @param changes the number of steps that changed something before
+     * @param changes the number of steps that were needed and are finished; none of them is among the remaining ones
      * @param remaining the steps that were not applied; to continue, plan again
      */
     record Cancelled(int changes, Plan remaining) implements Outcome {

@@ -132,11 +132,11 @@ final class Runner {
         var failed = failure.explained(plan.cluster(), facts, survey);
         var remaining = schedule.remaining(plan, connections.executions() - before, changed);
         if (failed != null) {
-            return new Outcome.Failed(failed, counter.changes(), remaining);
+            return new Outcome.Failed(failed, counter.changes(remaining), remaining);
         }
         return !whole
-                ? new Outcome.Cancelled(counter.changes(), closing.explained(remaining, job.recipe()))
-                : new Outcome.Applied(counter.changes(), connections.executions() - before);
+                ? new Outcome.Cancelled(counter.changes(remaining), closing.explained(remaining, job.recipe()))
+                : new Outcome.Applied(counter.changes(remaining), connections.executions() - before);
     }
 
     private void advanceAll() {

@@ -19,7 +19,7 @@ final class StepCounter {
     private final PlanBounds bounds;
     private final Consumer<Event> listener;
     private final Set<Graph.Node> due = new HashSet<>();
-    private final Set<String> done = new HashSet<>();
+    private final Set<List<String>> done = new HashSet<>();
     private boolean undecided;
 
     StepCounter(Plan plan, PlanBounds bounds, Consumer<Event> listener) {
@@ -66,12 +66,15 @@ final class StepCounter {
 
     /** Counts a step that is finished and checked. */
     void done(Graph.Node node, boolean acted) {
-        if (shown(node) && (acted || due.contains(node)) && done.add(node.toString())) {
+        if (shown(node) && (acted || due.contains(node)) && done.add(List.of(node.step().id(), node.host().name()))) {
             listener.accept(new Event.Proven(node.host().name(), node.step().id(), done.size(), plan.changes()));
         }
     }
 
-    int changes() {
-        return done.size();
+    /** A step that is also a gate runs several times, and is not made while one of them remains. */
+    int changes(Plan remaining) {
+        var made = new HashSet<>(done);
+        remaining.steps().forEach(step -> made.remove(List.of(step.id(), step.host())));
+        return made.size();
     }
 }
