@@ -115,7 +115,7 @@ final class Forecast {
         return pod.evicted && turns.containsKey(pod.node);
     }
 
-    private Map<String, Problem> blocking(List<JsonNode> budgets) {
+    Map<String, Problem> blocking(List<JsonNode> budgets) {
         var problems = new TreeMap<String, Problem>();
         var covered = new HashMap<Pod, String>();
         for (var budget : budgets) {

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
@@ -23,8 +24,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -43,10 +46,12 @@ public record PlannedDrains(
     public static List<Problem> forecast(Draft plan) {
         var fleet = plan.fleet();
         var cluster = fleet.cluster();
+        var held = held(plan);
         // The plan's losses say that the API does not answer, and a restore replaces today's pods.
-        if (plan.steps().stream().allMatch(step -> HostScript.subjects(
-                                "drain", plan.ops().apply(step))
-                        .isEmpty())
+        if ((held.isEmpty()
+                        && plan.steps().stream().allMatch(step -> HostScript.subjects(
+                                        "drain", plan.ops().apply(step))
+                                .isEmpty()))
                 || plan.recipe().placements().stream()
                         .noneMatch(step -> step.where().apply(cluster).contains(Fleet.API))
                 || !fleet.answers(Fleet.API)
@@ -64,9 +69,17 @@ public record PlannedDrains(
                     .filter(node -> !node.at("/metadata/annotations").has(NodeRoles.REPAIR_CORDON))
                     .filter(node -> !out.contains(ApiLists.name(node)))
                     .toList();
-            return new Forecast(
-                            cluster, of(plan, lists.get(0)), inService, lists.get(1), lists.get(2), scheduled(fleet))
-                    .problems(lists.get(3), lists.get(4));
+            Function<PlannedDrains, Forecast> forecast =
+                    drains -> new Forecast(cluster, drains, inService, lists.get(1), lists.get(2), scheduled(fleet));
+            var now = of(plan, lists.get(0));
+            var problems = forecast.apply(now).problems(lists.get(3), lists.get(4));
+            held.removeAll(now.returning);
+            if (held.isEmpty()) {
+                return problems;
+            }
+            var changed = Trait.JOINS.isAmong(plan.steps()) || Trait.OPENS_NODES.isAmong(plan.steps());
+            var later = new PlannedDrains(held, Set.of(), changed ? held : Set.of(), now.autoscaled, false);
+            return Lists.concat(problems, laterRefusals(forecast.apply(later).blocking(lists.get(3))));
         } catch (UnknownRead u) {
             if (u.why() == UnknownRead.Why.UNASKED) {
                 // Only the missing ones: the plan forgets what a review has asked for, and steps still need theirs.
@@ -81,6 +94,23 @@ public record PlannedDrains(
                     "the plan has no forecast of its drains: " + u.getMessage(),
                     "plan again, or look at `kubectl get pdb -A` before the apply"));
         }
+    }
+
+    /** The workers that this upgrade leaves to a later plan, as all stages but the last do. */
+    private static Set<String> held(Draft plan) {
+        var fleet = plan.fleet();
+        boolean upgrades = Trait.SETS_VERSION.isAmong(plan.steps()) && Known.orElse(() -> Pending.upgrade(fleet), false);
+        return fleet.answering(fleet.cluster().workers()).stream()
+                .filter(worker -> upgrades && fleet.cluster().holdsVersion(worker))
+                .map(Host::name)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static List<Problem> laterRefusals(Map<String, Problem> byBudget) {
+        return byBudget.values().stream()
+                .filter(it -> it.severity() == Problem.Severity.ERROR)
+                .map(it -> Problem.warning(it.where(), "when a later plan upgrades the workers, " + it.what(), it.remedy()))
+                .toList();
     }
 
     /** With a {@code nodeName} in its template, a pod comes back to its node despite the cordon. The pod itself does not show that. */
