@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addons;
+import io.kha.Cancellation;
 import io.kha.Chart;
 import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Event;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Loss;
@@ -40,6 +43,14 @@ class RoutineChangesTest {
             "prod", c -> InitLayout.set(c.kubernetes("1.36.4").masters(M1).workers(W1, W2)));
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final String ON_W1 = "nodeSelector: {kubernetes.io/hostname: w1}";
+    private static final String DEPLOYMENT = "/apis/apps/v1/namespaces/default/deployments/web";
+    private static final String MAP = "{apiVersion: v1, kind: ConfigMap, metadata: {name: old, namespace: default}}";
+    private static final String PDB = """
+            apiVersion: policy/v1
+            kind: PodDisruptionBudget
+            metadata: {name: web, namespace: default}
+            spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
+            """;
     private static final String WEB = """
             apiVersion: apps/v1
             kind: Deployment
@@ -102,26 +113,126 @@ class RoutineChangesTest {
 
     @Test
     void aRenamedConfigMapAndAScaledDeploymentCanBeAccepted() {
-        var objects =
-                WEB.formatted("") + "{apiVersion: v1, kind: ConfigMap, metadata: {name: old, namespace: default}}";
+        var objects = WEB.formatted("") + MAP;
         var cluster = applied(with(objects));
         losesOnly(Loss.OBJECT, kha.plan(with(objects.replace("old", "new"))));
-        fleet.ask(
+        editWeb("{replicas: 5}");
+        losesOnly(Loss.CHANGE_BY_HAND, kha.plan(cluster));
+    }
+
+    private void editWeb(String spec) {
+        var patch = "{spec: " + spec + "}";
+        assertTrue(fleet.ask("PATCH", DEPLOYMENT + "?fieldManager=kubectl", "application/merge-patch+json", patch)
+                .found());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aJoinLeavesAScaledAddonAlone_alsoWhenItIsResumed(boolean chart) throws IOException {
+        var grown = applied(addon(chart, WEB.formatted(""))).with(c -> c.workers(W1, W2, W3));
+        editWeb("{replicas: 5}");
+        var plan = kha.plan(grown);
+        assertEquals(List.of(), plan.destroys());
+        says(plan.postponed(), "(waiting: " + (chart ? "chart" : "manifests") + "-objects/web)");
+
+        var stop = Cancellation.create();
+        var first = kha.apply(
+                plan,
+                event -> {
+                    if (event instanceof Event.Proven && event.step().equals("kubeadm/join")) {
+                        stop.cancel();
+                    }
+                },
+                stop);
+        var rest = assertInstanceOf(Outcome.Cancelled.class, first).remaining();
+        assertFalse(rest.isEmpty());
+        for (var saved : List.of(plan, rest)) {
+            says(kha.apply(Plan.read(grown, saved.toJson())), "the rest is postponed");
+        }
+        assertTrue(fleet.ask("GET", "/api/v1/nodes/w3", "", "").found());
+        says(fleet.ask("GET", DEPLOYMENT, "", "").body(), "\"replicas\":5");
+        losesOnly(Loss.CHANGE_BY_HAND, kha.plan(grown));
+        assertTrue(kha.plan(applied(grown)).isUpToDate());
+    }
+
+    @Test
+    void onlyAnEditedAddonThatIsNotReadyHoldsUpLaterOnes() {
+        var web = applied(with(WEB.formatted(ON_W1))).addons().all().get(0);
+        var grown = CLUSTER.with(c -> c.workers(W1, W2, W3).addons(Addons.of(web, Manifests.of("later", MAP))));
+        editWeb("{replicas: 5}");
+        says(kha.plan(grown).postponed(), "(waiting: manifests-objects/web)");
+        editWeb("{template: {spec: {nodeSelector: {kubernetes.io/hostname: mistyped}}}}");
+        says(kha.apply(kha.plan(grown)), "(waiting: manifests-objects/web, manifests-ready/web, manifests/later)");
+    }
+
+    @Test
+    void aJoinPostponesNeitherAMissingObjectNorHelm() throws IOException {
+        var grown = applied(addon(true, WEB.formatted("") + MAP)).with(c -> c.workers(W1, W2, W3));
+        editWeb("{replicas: 5}");
+        fleet.ask("DELETE", "/api/v1/namespaces/default/configmaps/old", "", "");
+        losesOnly(Loss.CHANGE_BY_HAND, kha.plan(grown));
+        var edited = addon(true, WEB.formatted(ON_W1) + MAP).with(c -> c.workers(W1, W2, W3));
+        assertEquals(List.of(), kha.plan(edited).postponed());
+    }
+
+    @Test
+    void aJoinGetsThePodNetworkAsDefined() {
+        var agent = WEB.formatted("hostNetwork: true\n      tolerations: [{operator: Exists}]")
+                .replace("Deployment", "DaemonSet")
+                .replace("replicas: 2", "minReadySeconds: 1")
+                .replace("web", "cilium");
+        var cluster = CLUSTER.with(c -> c.workers(W1).network(Cni.install("10.244.0.0/16", Manifests.of("net", agent))));
+        var hosts = Built.fleet(cluster, List.of(M1, W1, W2));
+        hosts.ask(
                 "PATCH",
-                "/apis/apps/v1/namespaces/default/deployments/web?fieldManager=kubectl",
+                "/apis/apps/v1/namespaces/default/daemonsets/cilium?fieldManager=kubectl",
                 "application/merge-patch+json",
-                "{spec: {replicas: 5}}");
-        losesOnly(Loss.CHANGE_BY_HAND, kha.plan(cluster.with(c -> c.workers(W1, W2, W3))));
+                "{spec: {minReadySeconds: 900}}");
+        try (var other = Built.kha(hosts)) {
+            losesOnly(Loss.CHANGE_BY_HAND, other.plan(cluster.with(c -> c.workers(W1, W2))));
+        }
+    }
+
+    @Test
+    void aPlanNamesTheHooksThatRunDuringARepair() throws IOException {
+        var hook = """
+                apiVersion: batch/v1
+                kind: Job
+                metadata: {name: %s, annotations: {helm.sh/hook: %s}}
+                spec: {template: {spec: {containers: [{name: a, image: a}], %s}}}
+                ---
+                """;
+        var hooks = hook.formatted("migrate", "pre-upgrade", ON_W1)
+                + hook.formatted("clean", "pre-delete", "restartPolicy: Never");
+        applied(addon(true, hooks + MAP));
+        assertFalse(kha.plan(inRepair(true, hooks + MAP)).summary().contains("Helm hook"));
+        var edited = hooks + WEB.formatted("") + MAP;
+        assertFalse(kha.plan(addon(true, edited)).summary().contains("Helm hook"));
+        says(kha.plan(inRepair(true, edited)).problems(), "has Job migrate (fits on no other node)");
+        var dropped = kha.plan(CLUSTER.with(c -> c.outForRepair("w1"))).problems();
+        assertTrue(dropped.stream().anyMatch(it -> it.what().endsWith("has Job clean")), dropped::toString);
+    }
+
+    @Test
+    void anUpgradeWarnsOfAPdbThatWillBlockItsHeldWorkers() {
+        var held = applied(with(WEB.formatted("") + PDB)).with(c -> c.maintenance(m -> m.holdWorkers(true)));
+        assertFalse(kha.plan(held).summary().contains("PodDisruptionBudget"));
+        var plan = kha.plan(held.with(c -> c.kubernetes("1.37.2")));
+        assertEquals(List.of(), plan.errors());
+        says(plan.problems(), "upgrades the workers, the PodDisruptionBudget default/web will block");
+    }
+
+    @Test
+    void theCountsOfAFailedUpgradeAddUp() {
+        var plan = kha.plan(applied(with(WEB.formatted(ON_W1.replace("w1", "w2")) + PDB))
+                .with(c -> c.kubernetes("1.37.2").maintenance(m -> m.acceptPdbs(List.of("default/web")))));
+        var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
+        assertEquals(plan.changes(), failed.changes() + failed.remaining().changes());
     }
 
     @Test
     void anAcceptedPdbRefusesNoPlan_butStillGuardsItsPods() {
-        var cluster = applied(with(WEB.formatted("") + """
-                apiVersion: policy/v1
-                kind: PodDisruptionBudget
-                metadata: {name: web, namespace: default}
-                spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
-                """)).with(c -> c.outForRepair("w1"));
+        var cluster = applied(with(WEB.formatted("") + PDB)).with(c -> c.outForRepair("w1"));
         says(kha.plan(cluster).errors(), "acceptPdbs(List.of(\"default/web\"))");
         var plan = kha.plan(cluster.with(c -> c.maintenance(m -> m.acceptPdbs(List.of("default/web")))));
         assertEquals(List.of(), plan.errors());
@@ -129,7 +240,11 @@ class RoutineChangesTest {
     }
 
     private Cluster inRepair(boolean chart, String objects) throws IOException {
-        var cluster = with(objects).with(c -> c.outForRepair("w1"));
+        return addon(chart, objects).with(c -> c.outForRepair("w1"));
+    }
+
+    private Cluster addon(boolean chart, String objects) throws IOException {
+        var cluster = with(objects);
         var web = Files.createDirectories(folder.resolve("web/templates")).getParent();
         Files.writeString(web.resolve("Chart.yaml"), "{apiVersion: v2, name: web, version: 1.0.0}");
         Files.writeString(web.resolve("templates/all.yaml"), objects);

@@ -56,7 +56,7 @@ public final class Engine implements AutoCloseable {
     public Plan plan(Cluster cluster, Job job) throws InterruptedException {
         var before = connections.executions();
         var facts = facts(cluster, job.leftAlone(cluster));
-        var planner = planner(cluster, job, facts);
+        var planner = planner(cluster, job, facts, new Postponements());
         var plan = planner.result(connections.executions() - before);
         var highlights = highlights(job, planner, facts, !plan.errors().isEmpty());
         return job.identified(plan.withHighlights(highlights), view(cluster, facts, Inventory.EMPTY));
@@ -68,9 +68,10 @@ public final class Engine implements AutoCloseable {
                 .toList();
     }
 
-    private Planner planner(Cluster cluster, Job job, Facts facts) throws InterruptedException {
+    private Planner planner(Cluster cluster, Job job, Facts facts, Postponements postponements)
+            throws InterruptedException {
         connections.tasks().begin();
-        var planner = new Planner(cluster, job, facts, survey(cluster, facts, job), source.now());
+        var planner = new Planner(cluster, job, facts, survey(cluster, facts, job), source.now(), postponements);
         planner.plan();
         return planner;
     }
@@ -89,7 +90,7 @@ public final class Engine implements AutoCloseable {
         if (given.saved()) {
             var before = connections.executions();
             var facts = UnfitWorkers.asIn(given, facts(given.cluster(), job.leftAlone(given.cluster())));
-            var planner = planner(given.cluster(), job, facts);
+            var planner = planner(given.cluster(), job, facts, Postponements.resuming(given));
             var fresh = planner.result(connections.executions() - before);
             var fleet = view(given.cluster(), facts, Inventory.EMPTY);
             var overtaken = job.overtaken(given, fleet);

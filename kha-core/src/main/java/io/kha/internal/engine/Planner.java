@@ -42,7 +42,7 @@ final class Planner {
     private final Job job;
     private final Recipe recipe;
     private Graph graph;
-    private final Postponements postponements = new Postponements();
+    private final Postponements postponements;
     private final Facts facts;
     private final Survey survey;
     private final Instant now;
@@ -60,7 +60,8 @@ final class Planner {
     private final Map<Graph.Node, UnknownRead> asking = new LinkedHashMap<>();
     private final Set<Read<?>> forReviews = new HashSet<>();
 
-    Planner(Cluster cluster, Job job, Facts facts, Survey survey, Instant now) {
+    Planner(Cluster cluster, Job job, Facts facts, Survey survey, Instant now, Postponements postponements) {
+        this.postponements = postponements;
         this.cluster = cluster;
         this.job = job;
         this.recipe = StepSeries.expanded(job.recipe(), cluster);

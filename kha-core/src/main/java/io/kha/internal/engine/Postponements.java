@@ -1,7 +1,9 @@
 package io.kha.internal.engine;
 
 import io.kha.Outcome;
+import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -25,6 +27,21 @@ final class Postponements {
     private Agenda.Requests requests = new Agenda.Requests();
 
     private final Map<String, Problem> decided = new HashMap<>();
+
+    private final Map<String, Problem> saved = new HashMap<>();
+
+    /** A saved plan still leaves changes by hand alone when it is resumed after its hosts have joined. */
+    static Postponements resuming(Plan plan) {
+        var it = new Postponements();
+        var cause = Problem.warning(
+                Outcome.Cancelled.POSTPONED,
+                "the saved plan does not undo changes by hand",
+                "to keep them, put them into the add-on; to undo them, plan again, and confirm that loss");
+        PlanOrigin.of(plan).agenda().postponed().stream()
+                .filter(Agenda::undoesChangesByHand)
+                .forEach(step -> it.saved.put(step, cause));
+        return it;
+    }
 
     void beginPass() {
         waiting.clear();
@@ -53,7 +70,7 @@ final class Postponements {
                             .filter(earlier -> Agenda.follows(step, earlier.getKey()) && !needed.getAsBoolean())
                             .map(Map.Entry::getValue)
                             .findFirst()
-                            .orElse(null);
+                            .orElse(saved.get(step));
         }
         if (cause != null) {
             waiting.putIfAbsent(step, cause);

@@ -62,10 +62,25 @@ public record Agenda(List<String> postponed, List<Move> moved) {
         return ordered;
     }
 
+    public static boolean undoesChangesByHand(String step) {
+        return isOneOf(step, StepId.CHART_OBJECTS, StepId.MANIFESTS_OBJECTS);
+    }
+
+    private static boolean isOneOf(String step, StepId... kinds) {
+        return StepId.behind(step).filter(List.of(kinds)::contains).isPresent();
+    }
+
     /** Whether a step has to wait because an earlier one is postponed. */
     public static boolean follows(String step, String postponed) {
         if (StepId.behind(postponed).isEmpty()) { // kha does not know what needs a user's step
             return true;
+        }
+        if (undoesChangesByHand(postponed)) { // the add-on may not get ready as it is
+            var addon = postponed.substring(postponed.indexOf('/') + 1);
+            return step.equals(StepId.CHART_READY.ofAddon(addon)) || step.equals(StepId.MANIFESTS_READY.ofAddon(addon));
+        }
+        if (isOneOf(postponed, StepId.CHART_READY, StepId.MANIFESTS_READY)) {
+            return StepId.of(step).isEmpty(); // only later add-ons and users' steps build on an add-on
         }
         if (Trait.JOINS.isOf(step)) { // a host joins with the definition's version and endpoint
             return Trait.SETS_VERSION.isOf(postponed)

@@ -90,6 +90,12 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
                 .filter(revision -> ChartState.difference(chart, fleet).isEmpty());
     }
 
+    static boolean areOnlyChangedByHand(Chart chart, Fleet now) {
+        return settled(chart, now)
+                .filter(it -> missing(it, now).isEmpty() && !byHand(chart, it, now).isEmpty())
+                .isPresent();
+    }
+
     /** A line for each object that differs, without any value. */
     static List<String> lines(Chart chart, Fleet fleet) {
         var lines = new ArrayList<String>();

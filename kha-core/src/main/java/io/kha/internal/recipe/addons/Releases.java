@@ -1,11 +1,18 @@
 package io.kha.internal.recipe.addons;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
+import io.kha.PlannedStep;
+import io.kha.internal.model.Charts;
+import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** What other chapters ask of Helm's records. */
@@ -15,6 +22,45 @@ public final class Releases {
     /** Whether Helm has to run for a chart. */
     public static boolean isDue(Chart chart, Fleet fleet) {
         return ChartState.difference(chart, fleet).isPresent();
+    }
+
+    /** Whether a release has changes by hand, while Helm need not run and no object is missing. */
+    public static boolean isOnlyChangedByHand(Chart chart, Fleet fleet) {
+        return ChartObjects.areOnlyChangedByHand(chart, fleet);
+    }
+
+    /** By release, the pods of the hooks that these steps would run if they are still those of the last revision. */
+    public static Map<String, List<JsonNode>> hookPods(List<PlannedStep> steps, Fleet fleet) {
+        var all = new TreeMap<String, List<JsonNode>>();
+        if (StepId.CHARTS_REMOVED.isAmong(steps)) {
+            ChartsRemoved.dropped(fleet).forEach(last -> all.put(last.name(), hookPods(last, "-delete")));
+        }
+        for (var chart : Charts.of(fleet.cluster())) {
+            if (steps.stream().map(PlannedStep::id).anyMatch(StepId.CHART.ofAddon(chart.name())::equals)) {
+                var revisions = Revision.of(chart, fleet);
+                var event = ChartState.deployed(revisions).isPresent() ? "-upgrade" : "-install";
+                Revision.last(revisions).ifPresent(last -> all.put(last.name(), hookPods(last, event)));
+            }
+        }
+        all.values().removeIf(List::isEmpty);
+        return all;
+    }
+
+    /** Helm waits only for Jobs and pods. Each pod gets its hook's kind and name. */
+    private static List<JsonNode> hookPods(Revision revision, String event) {
+        var pods = new ArrayList<JsonNode>();
+        for (var hook : revision.hooks().toList()) {
+            var object = ChartObject.of(hook, revision.namespace());
+            if (object.kind().matches("Job|Pod")
+                    && hook.at("/metadata/annotations/helm.sh~1hook").asText().contains(event)
+                    && (object.kind().equals("Job") ? hook.at("/spec/template") : hook) instanceof ObjectNode pod) {
+                pod.putObject("metadata")
+                        .put("name", object.kind() + " " + object.name())
+                        .put("namespace", object.namespace());
+                pods.add(pod);
+            }
+        }
+        return pods;
     }
 
     /** Whether kha has made a revision of a chart's release. */

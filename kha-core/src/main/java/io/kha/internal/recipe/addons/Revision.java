@@ -260,6 +260,11 @@ final class Revision {
                         new String(Base64.getDecoder().decode(file.path("data").asText("")), StandardCharsets.UTF_8));
     }
 
+    Stream<JsonNode> hooks() {
+        return Lists.stream(release().path("hooks"))
+                .flatMap(hook -> YamlTrees.ifReadable(hook.path("manifest").asText()).stream());
+    }
+
     /** The hooks that Helm deletes only after they have succeeded. If it did not get there, it cannot create them again. */
     Stream<ChartObject> blockingHooks() {
         return objectsIn(blockingHookTexts())

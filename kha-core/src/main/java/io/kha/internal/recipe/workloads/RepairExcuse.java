@@ -22,11 +22,27 @@ public final class RepairExcuse {
 
     /** @param get answers a GET of a path; a list without an answer excuses nothing */
     public RepairExcuse(Op.AwaitCondition wait, UnaryOperator<String> get) {
+        this(
+                wait.names().stream()
+                        .filter(name -> name.startsWith(RepairWaits.NODE))
+                        .map(name -> name.substring(RepairWaits.NODE.length()))
+                        .toList(),
+                get);
+    }
+
+    public RepairExcuse(List<String> out, UnaryOperator<String> get) {
+        this.out = out;
         this.get = get;
-        out = wait.names().stream()
-                .filter(name -> name.startsWith(RepairWaits.NODE))
-                .map(name -> name.substring(RepairWaits.NODE.length()))
+    }
+
+    /** Whether only nodes that are out for repair would take a pod that is yet to be created. */
+    public boolean fitsNowhereElse(JsonNode template) {
+        var pod = new Pod(template);
+        var taking = items(ApiLists.NODES.path())
+                .filter(node -> pod.node.isEmpty() ? wouldTake(node, pod) : pod.node.equals(ApiLists.name(node)))
+                .map(ApiLists::name)
                 .toList();
+        return !taking.isEmpty() && out.containsAll(taking);
     }
 
     public boolean covers(String kind, JsonNode workload) {

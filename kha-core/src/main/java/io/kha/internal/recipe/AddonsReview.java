@@ -1,0 +1,83 @@
+package io.kha.internal.recipe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Chart;
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.recipe.addons.Releases;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.recipe.workloads.RepairExcuse;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.RepairWaits;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** What a plan does about add-ons while hosts join or are out for repair. */
+final class AddonsReview {
+    private AddonsReview() {}
+
+    /** A workload that was scaled by hand may be why a host is added. New nodes need the network and the cloud's controller as defined. */
+    static List<Problem> keepChangesByHand(Draft plan) {
+        var fleet = plan.fleet();
+        var planned = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
+        for (var addon : fleet.cluster().addons().all()) {
+            var step = (addon instanceof Chart ? StepId.CHART_OBJECTS : StepId.MANIFESTS_OBJECTS).ofAddon(addon.name());
+            if (planned.contains(step)
+                    && joins(plan)
+                    && (!(addon instanceof Chart chart) || Releases.isOnlyChangedByHand(chart, fleet))) {
+                plan.postpone(
+                        step,
+                        "the add-on " + addon.name() + " was changed by hand, and stays so while hosts join",
+                        "to keep the change, put it into the add-on; to undo it, apply " + Remedy.NEW_PLAN.in(fleet)
+                                + " afterwards, and confirm that loss");
+            }
+        }
+        return List.of();
+    }
+
+    private static boolean joins(Draft plan) {
+        return Trait.JOINS.isAmong(plan.steps())
+                || plan.steps().stream()
+                        .filter(StepId.BINARIES_NODE::is)
+                        .anyMatch(step ->
+                                Known.orElse(() -> !ApiLists.nodes(plan.fleet()).containsKey(step.host()), false));
+    }
+
+    /** Only warnings: a plan knows the hooks of the last revision, and its new values may be what frees them from the node. */
+    static List<Problem> hooks(Draft plan) {
+        var fleet = plan.fleet();
+        var cluster = fleet.cluster();
+        var out = Repairs.among(Where.nodes(cluster), cluster);
+        if (out.isEmpty()) {
+            return List.of();
+        }
+        var names = out.stream().map(Host::name).toList();
+        var excuse = new RepairExcuse(names, RepairWaits.answers(fleet));
+        var warnings = new ArrayList<Problem>();
+        Known.orElse(() -> Releases.hookPods(plan.steps(), fleet), Map.<String, List<JsonNode>>of())
+                .forEach((release, pods) -> warnings.add(Problem.warning(
+                        "add-on " + release,
+                        Repairs.absence(out, cluster)
+                                + ", and the apply fails if a Helm hook needs that node or its pods. The last revision has "
+                                + Lists.few(pods.stream().map(pod -> hook(pod, excuse)).toList()),
+                        "if so, leave the add-on as it was until the host is back; then "
+                                + Remedy.END_REPAIR.in(cluster, Lists.few(names)))));
+        return warnings;
+    }
+
+    private static String hook(JsonNode pod, RepairExcuse excuse) {
+        boolean pinned = Known.asked(() -> excuse.fitsNowhereElse(pod)).orElse(false);
+        return Shown.plain(ApiLists.name(pod)) + (pinned ? " (fits on no other node)" : "");
+    }
+}
