@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addons;
+import io.kha.Binaries;
 import io.kha.Cancellation;
 import io.kha.Chart;
 import io.kha.Cluster;
@@ -173,6 +174,21 @@ class RoutineChangesTest {
         losesOnly(Loss.CHANGE_BY_HAND, kha.plan(grown));
         var edited = addon(true, WEB.formatted(ON_W1) + MAP).with(c -> c.workers(W1, W2, W3));
         assertEquals(List.of(), kha.plan(edited).postponed());
+    }
+
+    @Test
+    void aNewNodeFromBinariesCountsAsAJoin() {
+        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.4")
+                .masters(M1)
+                .workers(W1)
+                .network(Cni.bridge("10.244.0.0/16"))
+                .binaries(Binaries.units())
+                .addons(with(WEB.formatted("")).addons()));
+        var hosts = Built.fleet(cluster, List.of(M1, W1, W2));
+        hosts.ask("PATCH", DEPLOYMENT + "?fieldManager=kubectl", "application/merge-patch+json", "{spec: {replicas: 5}}");
+        try (var other = Built.kha(hosts)) {
+            says(other.plan(cluster.with(c -> c.workers(W1, W2))).postponed(), "stays so while hosts join");
+        }
     }
 
     @Test
