@@ -124,7 +124,6 @@ public final class Engine implements AutoCloseable {
         connections.tasks().begin(idle);
         connections.use(new Handover(plan));
         var facts = UnfitWorkers.asIn(plan, facts(plan.cluster(), job.leftAlone(plan.cluster())));
-        facts.postponed.addAll(PlanOrigin.of(plan).agenda().postponed());
         var survey = survey(plan.cluster(), facts, job);
         var origin = new Job.Origin(given, author);
         var recorder =

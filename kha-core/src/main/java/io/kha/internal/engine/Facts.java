@@ -10,7 +10,6 @@ import io.kha.transport.TransportException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The hosts' answers to reads. Used only on the thread that runs the plan. */
 final class Facts {
-    /** The ids of the steps that the plan postpones. */
-    final Set<String> postponed = new HashSet<>();
-
     private static final Object NONE = new Object(); // asked, and no answer
     private static final int LONG = 4096;
 

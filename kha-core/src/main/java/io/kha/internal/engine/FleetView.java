@@ -14,6 +14,7 @@ import io.kha.transport.Read;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The basis of a decision: the hosts' answers, and on top of them the changes of earlier planned steps. */
@@ -33,6 +34,7 @@ final class FleetView implements PlannedFleet, FleetCache {
     private ReadDigests digests;
 
     private @Nullable FleetView advisory;
+    private Predicate<String> postponed = step -> false;
 
     FleetView(Cluster cluster, Facts facts, @Nullable Overlay overlay, Inventory inventory, Cells cells, Instant now) {
         this.cluster = cluster;
@@ -56,7 +58,7 @@ final class FleetView implements PlannedFleet, FleetCache {
     @Override
     public Fleet advisory() {
         if (advisory == null) { // only one, so that its cache lasts as long as this one
-            var view = new FleetView(cluster, facts, null, inventory, cells, now);
+            var view = new FleetView(cluster, facts, null, inventory, cells, now).postponing(postponed);
             view.advisory = view;
             advisory = view;
         }
@@ -65,14 +67,19 @@ final class FleetView implements PlannedFleet, FleetCache {
 
     @Override
     public Fleet beforePlan() {
-        var view = new FleetView(cluster, facts, null, inventory, cells, now);
+        var view = new FleetView(cluster, facts, null, inventory, cells, now).postponing(postponed);
         view.digests = digests;
         return view;
     }
 
     @Override
     public boolean postpones(String step) {
-        return facts.postponed.contains(step);
+        return postponed.test(step);
+    }
+
+    FleetView postponing(Predicate<String> steps) {
+        postponed = steps;
+        return this;
     }
 
     /** Records in these digests what the next decisions are based on. */

@@ -159,7 +159,8 @@ final class Planner {
     }
 
     private FleetView view(@Nullable Overlay overlay) {
-        return new FleetView(cluster, facts, overlay, job.inventory(), CellBox.PLANNED, now);
+        return new FleetView(cluster, facts, overlay, job.inventory(), CellBox.PLANNED, now)
+                .postponing(postponements::has);
     }
 
     private void pass() throws InterruptedException {
@@ -169,7 +170,6 @@ final class Planner {
         problems.clear();
         asking.clear();
         postponements.beginPass();
-        facts.postponed.clear();
         problems.addAll(cluster.warnings());
         var overlay = new Overlay(facts);
         var fleet = view(overlay);
@@ -284,7 +284,6 @@ final class Planner {
                 node.step().id(),
                 decision,
                 () -> !gated.isEmpty() && steps.stream().anyMatch(it -> gated.contains(it.id())))) {
-            facts.postponed.add(node.step().id());
             return;
         }
         if (decision instanceof Decision.Refused r) {

@@ -89,6 +89,10 @@ final class Postponements {
         return granted.size() > before;
     }
 
+    boolean has(String step) {
+        return waiting.containsKey(step) || granted.containsKey(step);
+    }
+
     Agenda agenda() {
         return new Agenda(List.copyOf(waiting.keySet()), List.copyOf(moved));
     }

@@ -4,6 +4,7 @@ import io.kha.Cancellation;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.step.GateCall;
 import io.kha.internal.step.StepSeries;
 import io.kha.step.Cells;
@@ -100,7 +101,7 @@ final class Runner {
                     .or(() -> job.overtaken(plan, view(null)))
                     .ifPresent(failure::of);
             var overlay = new Overlay(facts);
-            var planned = new FleetView(plan.cluster(), facts, overlay, job.inventory(), CellBox.PLANNED, clock.get());
+            var planned = view(overlay, CellBox.PLANNED);
             counter.begin(graph.nodes(), planned, overlay);
             new AbsentHosts(plan.cluster(), graph, facts, job.absent()).skip(schedule, failure);
             turns.begin(view(null));
@@ -237,7 +238,12 @@ final class Runner {
     }
 
     private FleetView view(@Nullable Overlay overlay) {
-        return new FleetView(plan.cluster(), facts, overlay, job.inventory(), cells, clock.get());
+        return view(overlay, cells);
+    }
+
+    private FleetView view(@Nullable Overlay overlay, Cells values) {
+        return new FleetView(plan.cluster(), facts, overlay, job.inventory(), values, clock.get())
+                .postponing(step -> PlanOrigin.of(plan).agenda().postponed().contains(step));
     }
 
     /** Locks a host that was not locked yet, and reads it again: another run may have changed it since. */

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Version;
@@ -23,7 +22,6 @@ import io.kha.internal.step.Trait;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
-import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -32,7 +30,6 @@ import java.util.stream.Stream;
 /** Lets hosts join before maintenance, as far as kubeadm's version skew allows, and postpones restarts for which etcd has no spare member. */
 record RepairFirst(Draft plan, Fleet fleet) {
     private static final Pattern HOST_PATH = Pattern.compile("(?:\\bpath: \"?|--audit-policy-file=)(/[^\\s\"]+)");
-    private static final Read.Api KUBEADM = new Read.Api("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
 
     static List<Problem> review(Draft plan) {
         // A restore stops the API anyway, and a rotation cannot leave a member out.
@@ -111,7 +108,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
 
     private void spareQuorum(Availability.Disruption restart) {
         var members = fleet.cluster().etcdMembers();
-        var away = members.stream().filter(member -> !fleet.answers(member)).toList();
+        var away = Repairs.away(members, fleet);
         boolean betterLater = restart.alive() < restart.voters() || (restart.voters() == 2 && members.size() > 2);
         // The other steps wait for every member, also if the quorum could do without.
         boolean needsAll = restart.stopsApi()
@@ -162,7 +159,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
 
     /** Only the ConfigMap tells of an upgrade if the one upgraded master is dead. */
     private Optional<Problem> olderThanStored() {
-        return plan.steps().stream().anyMatch(step -> Trait.JOINS.isOf(step.id()))
+        return Trait.JOINS.isAmong(plan.steps())
                         && !Pending.upgradableMasters(fleet.cluster()).isEmpty()
                 ? storedVersion()
                         .filter(stored ->
@@ -180,12 +177,8 @@ record RepairFirst(Draft plan, Fleet fleet) {
         boolean asked = fleet.answers(Fleet.API)
                 && plan.recipe().placements().stream()
                         .anyMatch(it -> it.where().apply(fleet.cluster()).contains(Fleet.API));
-        return Known.asked(() -> asked ? ApiLists.object(fleet, KUBEADM) : Optional.<JsonNode>empty())
-                .flatMap(map -> map)
-                .flatMap(map -> YamlTrees.ifReadable(
-                                map.at("/data/ClusterConfiguration").asText())
-                        .stream()
-                        .findFirst())
+        return Known.asked(() -> asked ? ApiLists.clusterConfiguration(fleet) : "")
+                .flatMap(text -> YamlTrees.ifReadable(text).stream().findFirst())
                 .flatMap(config ->
                         KubeletSkew.version(config.path("kubernetesVersion").asText()));
     }

@@ -13,7 +13,7 @@ public interface PlannedFleet extends Fleet {
      */
     Fleet advisory();
 
-    /** Whether the plan leaves an earlier step to a later plan. */
+    /** Whether the plan leaves a step to a later plan. Of one that only waits with another, a plan knows this after its turn. */
     boolean postpones(String step);
 
     static boolean postpones(Fleet fleet, String step) {

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 public final class ApiLists {
     public static final Read.Api NODES = new Read.Api("/api/v1/nodes");
     public static final Read.Api PODS = new Read.Api("/api/v1/pods");
+    public static final Read.Api KUBEADM_CONFIG = configMap("kubeadm-config");
 
     /** What a restart of nodes or pods changes. Steps on the API read these lists again afterwards. */
     public static final Map<Read<?>, Object> DISTURBED = Map.of(
@@ -46,6 +47,23 @@ public final class ApiLists {
             Map.of(LEADERS, Op.Unsettled.UNSETTLED, RunningPods.READ, Op.Unsettled.UNSETTLED);
 
     private ApiLists() {}
+
+    /** A ConfigMap of kube-system. */
+    public static Read.Api configMap(String name) {
+        return new Read.Api("/api/v1/namespaces/kube-system/configmaps/" + name);
+    }
+
+    /** One value of a ConfigMap; empty if it does not exist. */
+    public static String value(Fleet fleet, Read.Api configMap, String key) {
+        return object(fleet, configMap)
+                .map(map -> map.path("data").path(key).asText())
+                .orElse("");
+    }
+
+    /** kubeadm's stored ClusterConfiguration, as YAML. */
+    public static String clusterConfiguration(Fleet fleet) {
+        return value(fleet, KUBEADM_CONFIG, "ClusterConfiguration");
+    }
 
     /** {@link #DISTURBED}, and further reads that only the apply will tell. */
     public static Map<Read<?>, Object> disturbedAnd(Collection<? extends Read<?>> reads) {

@@ -17,6 +17,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.IdentityCheck;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
@@ -125,7 +126,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         var symptoms = new ArrayList<>(Symptom.in(findings));
         if (healthy > 0 || !otherData) {
             var members = fleet.cluster().etcdMembers();
-            var silent = members.stream().filter(host -> !fleet.answers(host)).toList();
+            var silent = Repairs.away(members, fleet);
             // While etcd works, a report tells this together with the silence that is its only cause.
             var host = healthy > 0 && !silent.isEmpty() && healthy + silent.size() == members.size()
                     ? silent.get(0).name()

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
@@ -42,9 +43,7 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var silent = cluster.etcdMembers().stream()
-                .filter(host -> !fleet.answers(host))
-                .toList();
+        var silent = Repairs.away(cluster.etcdMembers(), fleet);
         if (silent.isEmpty() && cluster.leaving().isEmpty()) {
             return Decision.satisfied();
         }

@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -45,9 +46,7 @@ public final class EtcdRenewed extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var member = EtcdMember.of(seen.host(), fleet);
         var ops = new ArrayList<Op>();
-        var absent = fleet.cluster().etcdMembers().stream()
-                .filter(m -> !fleet.answers(m))
-                .toList();
+        var absent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         var due = fleet.cluster().pki().renewBefore();
         var before = absent.isEmpty() || due.compareTo(URGENT) < 0 ? due : URGENT;
         var reason = LeafFiles.renewal(EtcdCertificates.leaves(seen.host()), seen, fleet, before, ops);

@@ -45,10 +45,8 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
         if (leaving.isEmpty()) {
             return Decision.satisfied();
         }
-        if (staying.size() < cluster.etcdMembers().size()) {
-            var away = cluster.etcdMembers().stream()
-                    .filter(host -> !staying.contains(host))
-                    .toList();
+        var away = Repairs.away(cluster.etcdMembers(), fleet);
+        if (!away.isEmpty()) {
             return Decision.refused(
                     "etcd",
                     "a member is to be removed, but " + Repairs.absence(away, cluster),

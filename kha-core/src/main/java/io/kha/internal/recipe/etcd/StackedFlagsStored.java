@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.step.FixedReadsStep;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /** Writes the flags of a stacked etcd into the ConfigMap from which kubeadm makes the manifests at a join or an upgrade. */
 public final class StackedFlagsStored extends FixedReadsStep implements MaintenanceStep {
     private static final String KEY = "ClusterConfiguration";
-    private static final Read.Api CONFIG = new Read.Api("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
+    private static final Read.Api CONFIG = ApiLists.KUBEADM_CONFIG;
 
     public StackedFlagsStored() {
         super(StepId.STACKED_FLAGS_STORED, "kubeadm-config has etcd's flags", List.of(CONFIG));

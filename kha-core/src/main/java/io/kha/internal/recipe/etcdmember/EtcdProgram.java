@@ -134,9 +134,7 @@ public final class EtcdProgram extends NamedStep {
         if (next == null || !(decision instanceof Decision.Change) || !replacesEtcd(seen, fleet)) {
             return decision;
         }
-        var away = fleet.cluster().etcdMembers().stream()
-                .filter(member -> !fleet.answers(member))
-                .toList();
+        var away = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         if (!away.isEmpty()) { // the restart would be postponed, and any reboot would upgrade one member
             return Repairs.refusal("another etcd needs all members", away, fleet.cluster());
         }

@@ -61,9 +61,7 @@ public final class SurvivingMembers {
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());
-        var silent = fleet.cluster().etcdMembers().stream()
-                .filter(host -> !fleet.answers(host))
-                .toList();
+        var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         return (expired
                         ? "etcd's certificates have expired. If more than half of its members have their data, first apply the unchanged definition, which renews them; name dead hosts as absent: "
                                 + Remedy.PLAN_ABSENT.in(fleet)

@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.kha.KhaException;
+import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
@@ -33,7 +34,7 @@ public final class EtcdServersStored extends FixedReadsStep implements Maintenan
     /** Left on a master whose apiserver gets a new list. */
     static final Unfinished DUE = new Unfinished("etcd-servers-stored");
 
-    private static final String PATH = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
+    private static final String PATH = ApiLists.KUBEADM_CONFIG.path();
 
     public EtcdServersStored() {
         super(StepId.KUBEADM_ETCD_SERVERS_STORED, "kubeadm-config has etcd's members", List.of(DUE.read()));

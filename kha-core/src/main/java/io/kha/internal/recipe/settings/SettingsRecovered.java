@@ -59,9 +59,9 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
         }
         var text = String.join(
                 "\n---\n",
-                stored(fleet, "kubeadm-config", "ClusterConfiguration"),
-                stored(fleet, Release.of(cluster).kubeletConfigMap(), "kubelet"),
-                stored(fleet, "kube-proxy", "config.conf"));
+                ApiLists.clusterConfiguration(fleet),
+                ApiLists.value(fleet, ApiLists.configMap(Release.of(cluster).kubeletConfigMap()), "kubelet"),
+                ApiLists.value(fleet, ApiLists.configMap("kube-proxy"), "config.conf"));
         var lasting = cluster.masters().contains(seen.host())
                 ? KubeadmSettings.changed(text, cluster, seen.host())
                 : List.<String>of();
@@ -82,12 +82,6 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
         return unknown.host().equals(Fleet.API)
                 ? Decision.satisfied()
                 : MaintenanceStep.super.bound(seen, fleet, unknown);
-    }
-
-    private static String stored(Fleet fleet, String configMap, String key) {
-        return ApiLists.object(fleet, new Read.Api("/api/v1/namespaces/kube-system/configmaps/" + configMap))
-                .map(map -> map.path("data").path(key).asText())
-                .orElse("");
     }
 
     private static List<Op> notes(SettingLines stored, Seen seen, Fleet fleet) {

@@ -49,9 +49,7 @@ public final class ControlPlane {
     }
 
     public static List<Host> away(Fleet fleet) {
-        return fleet.cluster().masters().stream()
-                .filter(master -> !fleet.answers(master))
-                .toList();
+        return Repairs.away(fleet.cluster().masters(), fleet);
     }
 
     /** Postpones work that would leave a master behind. */

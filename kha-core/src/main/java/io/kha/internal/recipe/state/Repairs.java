@@ -62,7 +62,8 @@ public final class Repairs {
         return back(away, fleet.cluster()) + "; if that cannot be done, " + Remedy.FORGET.in(fleet, away);
     }
 
-    private static List<Host> away(List<Host> hosts, Fleet fleet) {
+    /** Those of some hosts that do not answer. */
+    public static List<Host> away(List<Host> hosts, Fleet fleet) {
         return hosts.stream().filter(host -> !fleet.answers(host)).toList();
     }
 
