@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.ContainerRuntime;
+import io.kha.Etcd;
 import io.kha.Gate;
 import io.kha.Host;
 import io.kha.Kha;
@@ -15,11 +18,14 @@ import io.kha.MaintenanceWindow;
 import io.kha.Metrics;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.PlannedStep;
 import io.kha.Pool;
+import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
@@ -27,9 +33,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Maintenance meets a second event: repair goes first, and what cannot be done is postponed. */
 class RepairFirstTest {
@@ -37,10 +48,13 @@ class RepairFirstTest {
         InitLayout.set(c);
         c.kubernetes("1.36.4").masters(hosts("m1 m2 m3")).workers(hosts("w1 w2"));
     });
+    private static final Programs MIRROR = Programs.apt(a -> a.uri("https://packages.example.org/k8s"));
+    private static final Cluster PINNED =
+            OLD.with(c -> c.kubeadm(k -> k.kubelet(Map.of("cpuManagerPolicy", "static", "reservedSystemCPUs", "0"))));
     private static final Cluster NEW = OLD.with(c -> c.kubernetes("1.37.2"));
 
-    private final SimulatedFleet fleet = Built.fleet(OLD, List.of(hosts("m1 m2 m3 m4 w1 w2 w3")));
-    private final Kha kha = Built.kha(fleet);
+    private SimulatedFleet fleet = Built.fleet(OLD, List.of(hosts("m1 m2 m3 m4 w1 w2 w3")));
+    private Kha kha = Built.kha(fleet);
 
     @AfterEach
     void close() {
@@ -223,6 +237,120 @@ class RepairFirstTest {
                 List.of(),
                 kha.plan(replaced(flagged(audited.apply("None")), "m1", "m2 m3 m4"))
                         .errors());
+    }
+
+    private List<String> pinned() {
+        return Stream.of("m1", "w1", "w3")
+                .filter(name -> fleet.host(name).text("/var/lib/kubelet/config.yaml").contains("reservedSystemCPUs"))
+                .toList();
+    }
+
+    private List<String> turns() {
+        return ran("kubeadm join|script drain").stream().map(line -> line.substring(0, 2)).toList();
+    }
+
+    private void on(SimulatedFleet other) {
+        kha.close();
+        fleet = other;
+        kha = Built.kha(other);
+    }
+
+    @Test
+    void aWorkerJoinsWithAStaticPolicyBeforeOthersAreDrainedForIt() {
+        var saved = kha.plan(grown(PINNED)).toJson();
+        failsAt(grown(PINNED), "m1", "script drain");
+        assertEquals(List.of("w3"), pinned());
+        kha.apply(Plan.read(grown(PINNED), saved)).orThrow();
+        assertEquals(List.of("m1", "m2", "m3", "w1", "w2"), turns());
+        assertTrue(kha.plan(grown(PINNED)).isUpToDate());
+    }
+
+    @Test
+    void aPolicyThatOnlyANewWorkerHasCanBeTakenBack() {
+        var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
+        var later = new MaintenanceWindow(now.plusHours(5), now.plusHours(6), ZoneOffset.UTC);
+        says(kha.apply(kha.plan(grown(PINNED)), event -> {}, Cancellation.outside(later)), "is not open");
+        assertEquals(List.of("w3"), pinned());
+        Converged.to(kha, grown(OLD));
+        assertEquals(List.of(), pinned());
+    }
+
+    @Test
+    void aRestoreLeavesAStaticPolicyToTheNextApply(@TempDir Path folder) {
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(OLD, backup);
+        fleet.forget();
+        kha.apply(kha.restore(grown(PINNED), backup)).orThrow();
+        assertEquals(List.of(), ran("script drain"));
+        assertEquals(List.of("w3"), pinned());
+        Converged.to(kha, grown(PINNED));
+        assertEquals(List.of("m1", "w1", "w3"), pinned());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"m1 w1, false, m1 w2 m1 w1", "w1, true, w2 w1 m1"})
+    void aWorkerWaitsOnlyForTheRuntimeOfMasters(String packaged, boolean held, String order) {
+        on(SimulatedFleet.of(List.of(hosts("m1 w1 w2"))));
+        var binary = "/usr/bin/containerd";
+        fleet.repository("containerd", "1.7.24-1", List.of(binary), "containerd.service", binary);
+        Stream.of(hosts(packaged)).forEach(host -> fleet.host(host.name()).install("containerd", "*"));
+        var small = NEW.with(c -> c.masters(hosts("m1")).workers(hosts("w1")).maintenance(m -> m.holdWorkers(held)));
+        kha.apply(kha.plan(small)).orThrow();
+        fleet.forget();
+        var wanted = small.with(c -> c.kubernetes("1.38.0").workers(hosts("w1 w2")));
+        assertEquals(
+                order,
+                kha.plan(wanted).steps().stream()
+                        .filter(step -> step.id().matches("kubeadm/join|upgrade/(containerd|kubelet)"))
+                        .map(PlannedStep::host)
+                        .collect(Collectors.joining(" ")));
+        failsAt(wanted, "w1", "script drain");
+        says(node("w2"), "v1.38.0");
+        says(
+                kha.plan(wanted.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60))))).errors(),
+                "before the node has the runtime");
+        Converged.to(kha, wanted);
+        says(node("w1"), "containerd://2.");
+    }
+
+    @Test
+    void aWorkerJoinsWhileAnotherCannotLeaveDocker() {
+        on(SimulatedFleet.of(List.of(hosts("m1 w1 w2"))));
+        var docker = OLD.with(c -> c.masters(hosts("m1"))
+                .workers(hosts("w1"))
+                .kubernetes("1.23.17")
+                .programs(MIRROR)
+                .runtime(ContainerRuntime.docker()));
+        kha.apply(kha.plan(docker)).orThrow();
+        var moved = docker.with(c -> c.kubernetes("1.24.17").runtime(ContainerRuntime.containerd()));
+        failsAt(moved, "w1", "script drain");
+        kha.apply(kha.plan(moved.with(c -> c.workers(hosts("w1 w2"))))).orThrow();
+        assertEquals(List.of("w2", "w1", "m1", "w1"), turns());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeadMemberIsReplacedBeforeAnExternalEtcdIsUpgraded(boolean containers) {
+        Function<String, Cluster> with = version -> containers
+                ? OLD.with(c -> c.workers(List.of())
+                        .kubernetes("1.23.17")
+                        .programs(MIRROR)
+                        .runtime(ContainerRuntime.docker())
+                        .etcd(Etcd.external().container().image("registry.k8s.io/etcd:" + version + "-0")))
+                : OLD.with(c -> c.workers(List.of()).etcd(Etcd.external()).downloads(d -> d.version("etcd", version)));
+        on(SimulatedFleet.of(List.of(hosts("m1 m2 m3 m4"))));
+        kha.apply(kha.plan(with.apply("3.5.36"))).orThrow();
+        dies("m1");
+        says(kha.plan(replaced(with.apply("3.7.0"), "m1", "m2 m3 m4")).errors(), "3.7");
+        var wanted = replaced(with.apply("3.6.5"), "m1", "m2 m3 m4");
+        postpones(kha.plan(wanted), "etcd/configured");
+        says(node("m4"), "v" + wanted.kubernetes());
+        assertEquals(
+                List.of("m2", "m3"),
+                Converged.to(kha, wanted).steps().stream()
+                        .filter(step -> step.id().equals("etcd/configured"))
+                        .map(PlannedStep::host)
+                        .toList());
     }
 
     @Test

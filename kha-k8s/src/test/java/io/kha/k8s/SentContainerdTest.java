@@ -93,10 +93,10 @@ class SentContainerdTest extends WithSnapshots {
         assertTrue(kha.plan(cluster).isUpToDate());
         assertEquals(1, fleet.executions().get(hosts.get(DEBIAN).name()));
 
-        // Only the package is too old for the new kubeadm; the others change in the kubelet's drain.
+        // Only a worker's package is too old for the new kubeadm, so all change in the kubelet's drain.
         var upgrade = stumbleTo(with("2.3.1").with(c -> c.kubernetes("1.38.0")));
         assertEquals(List.of(), hostsOf(upgrade, "runtime/programs"));
-        assertEquals(List.of(PACKAGED), hostsOf(upgrade, "upgrade/containerd"));
+        assertEquals(List.of(), hostsOf(upgrade, "upgrade/containerd"));
         List.of(DEBIAN, ROCKY, PACKAGED).forEach(index -> assertEquals(PROGRAM + " 2.3.1", runs(index)));
         var converted = host(DEBIAN).text("/etc/containerd/config.toml");
         List.of(

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Version;
@@ -39,6 +40,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
             return List.of();
         }
         var it = new RepairFirst(plan, plan.fleet());
+        it.upgradeBeforeWorkersRuntimes();
         it.joinBeforeDrains();
         Availability.of(plan).stream()
                 .filter(disruption -> disruption.outage() == Outage.ETCD_RESTART)
@@ -88,6 +90,29 @@ record RepairFirst(Draft plan, Fleet fleet) {
                         "finish the postponed work first, with all hosts in service"));
     }
 
+    /** No kubelet may be newer than an apiserver, so a host joins after the upgrade. That needs the new runtime only on masters. */
+    private void upgradeBeforeWorkersRuntimes() {
+        var drains = plan.steps().stream()
+                .filter(step -> StepId.UPGRADE_RUNTIME.is(step) || StepId.UPGRADE_CONTAINERD.is(step))
+                .toList();
+        var masters = fleet.cluster().masters().stream().map(Host::name).toList();
+        if (!drains.isEmpty()
+                && drains.stream().noneMatch(step -> masters.contains(step.host()))
+                && Trait.JOINS.isAmong(plan.steps())
+                && StepId.UPGRADE_ADDONS.isAmong(plan.steps())) {
+            plan.requests()
+                    .moved()
+                    .add(new Agenda.Move(StepId.UPGRADE_IMAGES.id(), StepId.UPGRADE_ADDONS.id(), drains.get(0).id()));
+        }
+    }
+
+    /** Restarts without a drain yield only if they wait behind the drains for a kubelet's policy. */
+    private static boolean yieldsToJoins(String step, List<String> earlier) {
+        return Trait.YIELDS_TO_JOINS.isOf(step)
+                || (earlier.contains(Drains.KUBELET_STATE.id())
+                        && (Trait.SETS_KUBELET.isOf(step) || Trait.RENEWS.isOf(step)));
+    }
+
     private void joinBeforeDrains() {
         var ids = plan.recipe().placements().stream().map(it -> it.step().id()).toList();
         var planned = plan.steps().stream().map(PlannedStep::id).distinct().toList();
@@ -95,7 +120,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                 .filter(id -> ids.contains(id) && ids.indexOf(id) < ids.indexOf(StepId.SETTINGS_NOTED.id()))
                 .toList();
         int at = ahead.size();
-        while (at > 0 && Trait.YIELDS_TO_JOINS.isOf(ahead.get(at - 1))) {
+        while (at > 0 && yieldsToJoins(ahead.get(at - 1), ahead.subList(0, at))) {
             at--;
         }
         if (at < ahead.size()

@@ -411,14 +411,14 @@ public final class StandardRecipe {
 
     /** New hosts join, with the new version. A stacked etcd takes one new member at a time. {@link RepairFirst} moves these steps ahead of drains. */
     private Joined newNodes(Changed changed) {
-        steps.on(SettingNotes.on(NODES), new SettingsNoted()).after(changed.controlPlane());
-        var members = steps.oneAtATime(STACKED_MASTERS, new StackedJoin()).after(changed.controlPlane(), changed.deadMembers());
+        var noted = steps.on(SettingNotes.on(NODES), new SettingsNoted(Drains.KUBELET_STATE)).after(changed.controlPlane());
+        var members = steps.oneAtATime(STACKED_MASTERS, new StackedJoin()).after(noted, changed.controlPlane(), changed.deadMembers());
         var healthy = steps.on(STACKED_MASTERS, new StackedEtcdHealthy()).after(members);
         steps.on(STACKED_MASTERS, new EtcdDataMarked(StepId.STACKED_IDENTITY));
-        var masters = steps.on(KUBEADM_MASTERS, KubeadmJoin.master()).after(changed.controlPlane());
+        var masters = steps.on(KUBEADM_MASTERS, KubeadmJoin.master()).after(noted, changed.controlPlane());
         steps.on(MASTERS, new RotationJoined());
         steps.on(MASTERS, new KubectlUsers());
-        var workers = steps.on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker()).after(changed.controlPlane());
+        var workers = steps.on(Where.kubeadm(Cluster::workers), KubeadmJoin.worker()).after(noted, changed.controlPlane());
         return new Joined(Done.all(masters, workers), members, healthy);
     }
 

@@ -152,11 +152,11 @@
 - why: the settings follow from the definition, and a program that fails with them gets its former ones back
   steps: [settings/addons, settings/address, settings/control-plane, settings/endpoint, settings/files, settings/kubelet,
     settings/kubelet-certificate, settings/kubelet-state, kubelet/certificate-read, kubeadm/etcd-servers, kubeadm/etcd-servers-stored,
-    stacked/flags, stacked/flags-stored, restore/serving, upgrade/addons, upgrade/control-plane, upgrade/kubelet]
+    settings/noted, stacked/flags, stacked/flags-stored, restore/serving, upgrade/addons, upgrade/control-plane, upgrade/kubelet]
   ops: [script set-control-plane, script set-dns, script set-endpoint, script set-kube-proxy, script set-kubelet, script set-names,
     script etcd-servers, script restore-config, script upgrade, script upgrade-addons, script forget-cgroup-driver,
     write /etc/kubernetes/files/*, write /etc/kubernetes/pki/audit-policy-*, remove /var/lib/kha/settings/*, run env * kubectl * replace *,
-    patch */configmaps/kubeadm-config]
+    script store-kubelet, patch */configmaps/kubeadm-config]
 - why: the units and their settings follow from the definition
   steps: [binaries/control-plane, binaries/control-plane-set, binaries/node, binaries/node-set, binaries/flanneld, binaries/flanneld-set,
     binaries/expired, upgrade/kubelet, upgrade/control-plane, restore/serving, settings/kubelet-state]

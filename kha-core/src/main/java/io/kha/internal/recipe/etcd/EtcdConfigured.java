@@ -4,8 +4,11 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
-import io.kha.internal.recipe.etcdmember.EtcdProgram;
+import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -57,20 +60,29 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
                 .orElseGet(() -> Decision.change(REASON, member.restart(seen)));
     }
 
-    /** Flags can wait until members have left. Another binary or image cannot: a new member or a reboot would start it early. */
+    /** Meanwhile a new member runs the new etcd beside the old ones, as in any rolling upgrade. Earlier steps have compared the versions. */
     private static Optional<Decision> afterRemovals(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var list = EtcdMember.of(seen.host(), fleet).membership(seen);
         var leaving = list.strangers().values();
-        if (leaving.isEmpty()
-                || !list.forgotten(cluster).isEmpty()
-                || cluster.etcd().containers(cluster.runtime())
-                || EtcdProgram.installsEtcd(PlannedFleet.advisory(fleet).seen(seen.host()), fleet)) {
+        if (leaving.isEmpty() || !list.forgotten(cluster).isEmpty() || holdsUpRemovals(list, fleet)) {
             return Optional.empty();
         }
         return Optional.of(Decision.postponed(
                 "a member of etcd restarts only when these have left: " + leaving,
                 "then apply " + Remedy.NEW_PLAN.in(cluster)));
+    }
+
+    /** An upgrade waits for this step, joins for the upgrade, and removals for joins. Only a new member removes dead ones earlier. */
+    private static boolean holdsUpRemovals(EtcdMembership list, Fleet planned) {
+        var fleet = PlannedFleet.advisory(planned);
+        var cluster = fleet.cluster();
+        return Pending.upgrade(fleet)
+                && fleet.answering(Where.nodes(cluster)).stream().anyMatch(node -> !Roles.isNode(fleet.seen(node)))
+                && (fleet.answering(cluster.etcdMembers()).stream()
+                                .noneMatch(host -> EtcdJoined.isNew(fleet.seen(host), fleet))
+                        || cluster.leaving().stream()
+                                .anyMatch(host -> list.mayHave(host, cluster) && EtcdMember.isLive(host, fleet)));
     }
 
     /** The answer of etcd can only lead to fewer operations. */

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.ImageNames;
+import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
@@ -74,7 +75,7 @@ public final class ImagesPulled extends NamedStep implements MaintenanceStep {
         if (forUpgrade != (pulls && !isNew && Pending.upgrade(PlannedFleet.advisory(fleet)))) {
             return Decision.satisfied();
         }
-        return pulled(isNew || forUpgrade, seen, fleet, whole, reason);
+        return pulled(isNew || (forUpgrade && !ContainerdPlaced.isBehind(seen, fleet)), seen, fleet, whole, reason);
     }
 
     /** For a node that is about to be made again. */

@@ -19,6 +19,7 @@ import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.HostIdentity;
 import io.kha.internal.recipe.node.NodesMarked;
 import io.kha.internal.recipe.restore.Restore.Stage;
+import io.kha.internal.recipe.upgrade.PoliciesKept;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -54,7 +55,7 @@ public final class RestoreRecipe {
     private RestoreRecipe() {}
 
     private static Recipe withoutMaintenance(Recipe recipe) {
-        var left = recipe;
+        var left = PoliciesKept.in(recipe);
         for (var placement : recipe.placements()) {
             var step = placement.step();
             if (step instanceof MaintenanceStep

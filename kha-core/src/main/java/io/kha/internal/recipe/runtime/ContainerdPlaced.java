@@ -5,7 +5,9 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Service;
+import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.DigestDropIn;
@@ -94,6 +96,15 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
     /** Why a node has to be drained for {@link #ops}; empty if it does not. */
     public static Optional<String> reasonToDrain(Seen seen, Fleet fleet) {
         return reason(seen, fleet.cluster()).filter(any -> needsDrain(seen));
+    }
+
+    /** Whether a worker still has a runtime that the definition's Kubernetes cannot use. Its drain may follow the control plane's upgrade. */
+    public static boolean isBehind(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return !cluster.masters().contains(seen.host())
+                && Settled.unlessPending(() -> (cluster.kubernetes().atLeast(1, 24) && Pending.moveToContainerd(seen, cluster))
+                                || (reasonToDrain(seen, fleet).isPresent() && RuntimeCheck.isTooOld(seen, cluster)))
+                        .orElse(false);
     }
 
     /** What differs from the definition; empty if nothing does, or if the host is refused. */

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.node.VersionSkew;
+import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.KubeletState;
@@ -74,6 +75,14 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
     @Override
     Optional<Decision> refusal(List<SettingGroup> due, Seen seen, Fleet fleet) {
         var now = PlannedFleet.advisory(fleet);
+        if (due.contains(SettingGroup.KUBELET) && ContainerdPlaced.isBehind(seen, fleet)) {
+            // The upgraded ConfigMap may leave the cgroup driver to the runtime.
+            return Optional.of(Decision.refused(
+                    seen.host().name(),
+                    "the kubelet's fields change before the node has the runtime for Kubernetes "
+                            + fleet.cluster().kubernetes(),
+                    "finish the upgrade with the kubelet's fields as they were, and change them afterwards"));
+        }
         return SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, now.seen(seen.host()), now)
                 .flatMap(flags -> KubeletState.moved(seen.host(), fleet.cluster(), name -> flags.stream()
                         .filter(flag -> flag.startsWith("--" + name + "="))
@@ -120,7 +129,7 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
         var renewed = cluster.masters().contains(seen.host()) ? "upload" : "download";
         var all = flags(seen.host(), cluster);
         var flags = due.contains(SettingGroup.KUBELET_FLAGS) ? all : List.<String>of();
-        var ops = new ArrayList<Op>();
+        var ops = new ArrayList<>(StoredKubeletFields.outdated(seen, fleet));
         // Of fields and flags that change together, a run that stopped at its end may leave one.
         ops.add(call.apply(due.contains(SettingGroup.KUBELET) ? renewed : "keep", flags)
                 .partOf(call.apply(renewed, all)));

@@ -1,12 +1,16 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.Host;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -14,12 +18,17 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Gives a host that is about to join the masters' notes: the founder's document no longer tells those groups. */
 public final class SettingsNoted extends NamedStep implements MaintenanceStep {
-    public SettingsNoted() {
+    private final DrainingStep policies;
+
+    /** A host that joins before the drains of {@code policies} gets the kubelet's new fields at once, so that it needs no drain itself. */
+    public SettingsNoted(DrainingStep policies) {
         super(StepId.SETTINGS_NOTED, "a joining host has noted its settings");
+        this.policies = policies;
     }
 
     @Override
@@ -29,18 +38,39 @@ public final class SettingsNoted extends NamedStep implements MaintenanceStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var masters = Roles.isNode(seen) ? List.<Host>of() : Apiservers.existing(fleet);
+        if (Roles.isNode(seen)) {
+            return ControlPlane.existing(fleet).equals(Optional.of(seen.host()))
+                            && fleet.answering(Where.nodes(fleet.cluster())).stream()
+                                    .anyMatch(node -> !Roles.isNode(fleet.seen(node)))
+                            && isBeforeDrains(fleet)
+                    ? Decision.of("hosts join with the kubelet's new fields", StoredKubeletFields.store(seen, fleet))
+                    : Decision.satisfied();
+        }
         return Decision.of(
                 "settings have changed since the cluster was made",
                 SettingNotes.groups(seen.host(), fleet.cluster()).stream()
-                        .flatMap(group -> masters.stream()
-                                .map(fleet::seen)
-                                .filter(master -> SettingNotes.isNoted(group, master))
-                                .limit(1)
-                                .flatMap(master ->
-                                        SettingNotes.write(group, atJoin(group, seen.host(), master, fleet), seen)
-                                                .stream()))
+                        .flatMap(group -> note(group, seen.host(), fleet).stream()
+                                .flatMap(lines -> SettingNotes.write(group, lines, seen).stream()))
                         .toList());
+    }
+
+    private boolean isBeforeDrains(Fleet fleet) {
+        return ControlPlane.allAnswer(fleet)
+                && !PlannedFleet.postpones(fleet, policies.id())
+                && ControlPlane.existing(fleet)
+                        .filter(master -> StoredKubeletFields.areDue(fleet.seen(master), fleet))
+                        .isPresent()
+                && policies.isDue(Where.nodes(fleet.cluster()), fleet);
+    }
+
+    private Optional<Set<String>> note(SettingGroup group, Host host, Fleet fleet) {
+        return group == SettingGroup.KUBELET && isBeforeDrains(fleet)
+                ? Optional.of(SettingNotes.wanted(group, host, fleet))
+                : Apiservers.existing(fleet).stream()
+                        .map(fleet::seen)
+                        .filter(master -> SettingNotes.isNoted(group, master))
+                        .findFirst()
+                        .map(master -> atJoin(group, host, master, fleet));
     }
 
     /** A host takes most settings from kubeadm's ConfigMaps, which lack a change that is postponed. */

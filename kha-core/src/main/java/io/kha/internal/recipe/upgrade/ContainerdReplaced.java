@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives drained nodes the containerd and runc that the definition downloads. In an upgrade they wait for the kubelet's drain, unless the
- * node's containerd is too old for the new kubeadm.
+ * Gives drained nodes the containerd and runc that the definition downloads. In an upgrade they wait for the kubelet's drain, unless a
+ * master's containerd is too old for the kubeadm that upgrades its control plane.
  */
 public final class ContainerdReplaced extends DrainingStep {
     public ContainerdReplaced() {
@@ -24,8 +24,9 @@ public final class ContainerdReplaced extends DrainingStep {
     @Override
     Optional<String> reason(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
+        boolean first = cluster.masters().contains(seen.host()) || hasBegun(seen);
         return ContainerdPlaced.reasonToDrain(seen, fleet)
-                .filter(any -> RuntimeCheck.isTooOld(seen, cluster)
+                .filter(any -> (first && RuntimeCheck.isTooOld(seen, cluster))
                         || !Components.of(cluster).hasOtherKubelet(seen, fleet));
     }
 

@@ -85,6 +85,13 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
         return unfinished.or(seen, reason(seen, fleet));
     }
 
+    /** Whether a node still needs the work, or its gates. */
+    public final boolean isDue(List<Host> nodes, Fleet fleet) {
+        return fleet.answering(nodes).stream()
+                .map(fleet::seen)
+                .anyMatch(seen -> due(seen, fleet).isPresent() || !openGates(seen, fleet).isEmpty());
+    }
+
     /** The nodes that one of these steps still has to drain, after those that go out for repair. */
     public static List<Host> due(List<DrainingStep> steps, Fleet fleet) {
         var due = fleet.answering(steps.isEmpty() ? List.of() : hosts(fleet.cluster())).stream()

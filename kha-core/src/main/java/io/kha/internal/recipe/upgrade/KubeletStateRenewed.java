@@ -73,6 +73,10 @@ public final class KubeletStateRenewed extends DrainingStep {
         this.fromBinaries = fromBinaries;
     }
 
+    boolean standsInFor(Step step) {
+        return step.id().equals(withKubeadm.id()) || step.id().equals(fromBinaries.id());
+    }
+
     private Step setting(Cluster cluster) {
         return cluster.binaries().isEmpty() ? withKubeadm : fromBinaries;
     }
@@ -101,11 +105,18 @@ public final class KubeletStateRenewed extends DrainingStep {
         var awaited = cluster.binaries().isEmpty()
                 && cluster.masters().contains(seen.host())
                 && isNode(seen, fleet)
-                && !noted(SettingGroup.KUBELET, now.seen(seen.host()), now).isEmpty()
                 && now.answering(cluster.workers()).stream()
-                        .anyMatch(worker -> !changed(now.seen(worker), now).isEmpty());
+                        .map(now::seen)
+                        .anyMatch(worker -> !changed(worker, now).isEmpty() && awaitsUpload(worker, seen, now));
         return Optional.of("workers that are drained take the cluster's new fields from the masters")
                 .filter(any -> awaited);
+    }
+
+    /** While a master has its marker, the ConfigMap may differ from its note. */
+    private static boolean awaitsUpload(Seen worker, Seen master, Fleet now) {
+        return !noted(SettingGroup.KUBELET, now.seen(master.host()), now).isEmpty()
+                || (!noted(SettingGroup.KUBELET, worker, now).isEmpty()
+                        && master.get(Unfinished.of(SettingGroup.KUBELET).read()).exists());
     }
 
     private static boolean isNode(Seen seen, Fleet fleet) {

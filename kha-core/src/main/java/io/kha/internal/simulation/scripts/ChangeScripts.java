@@ -122,11 +122,15 @@ record ChangeScripts(SimulatedHost host) {
         HostParts.of(host).files.flush();
     }
 
+    void storeKubelet(byte[] script) {
+        upload(script, "KubeletConfiguration", "kubelet-config", "kubelet");
+    }
+
     /** {@code set-kubelet upload|download|keep FORMER-FLAGS FLAG..} */
     void setKubelet(byte[] script, List<String> arguments) {
         var objects = ApiServers.objects(host);
         if (arguments.get(0).equals("upload")) {
-            upload(script, "KubeletConfiguration", "kubelet-config", "kubelet");
+            storeKubelet(script);
         }
         var stored = objects.get("configmaps", "kube-system", "kubelet-config");
         if (!arguments.get(0).equals("keep") && stored != null) {

@@ -108,6 +108,7 @@ final class HostScripts implements Program {
             case "restore-addons" -> new ChangeScripts(host).restoreAddons();
             case "set-dns" -> new KubeadmAddons(host).setImage("coredns");
             case "set-kubelet" -> new ChangeScripts(host).setKubelet(input, arguments);
+            case "store-kubelet" -> new ChangeScripts(host).storeKubelet(input);
             case "set-kube-proxy" -> new ChangeScripts(host).setKubeProxy(input);
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
