@@ -27,6 +27,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -315,7 +316,8 @@ class MainTest {
         kha(2, "plan --out ./plan.json");
         kha(0, "renew --yes").says("no changes");
         fleet.advance(Duration.ofDays(350));
-        kha(0, "renew --yes").says("renews certificates");
+        Files.writeString(file, "\nimages: {archives: [gone.tar]}", StandardOpenOption.APPEND);
+        kha(0, "renew --yes").says("renews certificates").says("gone.tar");
 
         Files.writeString(file, ONE_MASTER);
         kha(0, "plan");
