@@ -213,12 +213,68 @@ class AnyBackupTest {
     }
 
     @Test
-    void aRollBackWithoutAQuorumWarnsThatItKeepsNoSnapshot() {
+    void aRollBackWithoutAQuorumKeepsTheNewestMembersData() {
         build();
         var backup = backUp();
-        stopAt("m2", "kubeadm upgrade", kha.plan(cluster.with(c -> c.kubernetes(NEW))));
-        List.of("m2", "m3").forEach(name -> fleet.host(name).stop("kubelet.service"));
-        says(kha.restore(cluster, backup).problems(), "keeps no snapshot");
+        apply(c -> c.kubernetes(NEW));
+        fleet.host("m1").stop("kubelet.service");
+        fleet.advance(Duration.ofMinutes(1));
+        assertEquals(
+                201,
+                fleet.ask("POST", MAPS, "application/json", "{metadata: {name: last}}")
+                        .status());
+        List.of("m3", "m2").forEach(name -> fleet.host(name).stop("kubelet.service"));
+        var plan = kha.restore(define(c -> c.kubernetes(OLD)), backup);
+        assertFalse(plan.problems().toString().contains("keeps no snapshot"));
+        stopAt("m3", "script rebuild", plan);
+        restores(kha.restore(cluster, backup), "m3");
+        isAsDefined(false);
+
+        assertEquals(
+                hosts("m2"), beforeRestore().stream().map(KeptSnapshot::master).toList());
+        restores(kha.restore(define(c -> c.kubernetes(NEW)), beforeRestore().get(0)), "m1 m2 m3");
+        assertTrue(fleet.ask("GET", MAPS + "/last", "", "").found());
+    }
+
+    private List<KeptSnapshot> beforeRestore() {
+        return kha.snapshots(cluster).stream()
+                .filter(it -> it.before().equals("restore"))
+                .toList();
+    }
+
+    @Test
+    void aRollBackWithoutAQuorumWarnsIfNoMasterHasTheData() {
+        define(c -> c.masters(hosts("m1")).etcd(Etcd.external(e -> e.members(hosts("m5")))));
+        build();
+        var backup = backUp();
+        apply(c -> c.kubernetes(NEW));
+        fleet.host("m5").stop("kha-etcd.service");
+        var problems = kha.restore(define(c -> c.kubernetes(OLD)), backup).problems();
+        says(problems, "keeps no snapshot");
+        says(problems, "kha.backup(cluster, backup, \"m5\")");
+    }
+
+    @Test
+    void aWorkerThatOnlyTrustsANewCaKeepsItsPods_alsoOnTheWayBack() {
+        define(c -> c.masters(hosts("m1")));
+        build();
+        var backup = backUp();
+        var worker = fleet.host("w1");
+        worker.write("/var/lib/kubelet/pods/web/data", "kept");
+        var files =
+                List.of("/etc/kubernetes/pki/ca.crt", "/etc/kubernetes/kubelet.conf", "/var/lib/kubelet/pods/web/data");
+        var before = files.stream().map(worker::text).toList();
+        kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values()))
+                .orThrow();
+        stopAt("w1", "restore-trust", kha.restore(cluster, backup));
+        restores(kha.restore(cluster, backup), "m1");
+        isAsDefined(false);
+        assertEquals(before, files.stream().map(worker::text).toList());
+
+        kha.apply(kha.restore(cluster, beforeRestore().get(0))).orThrow();
+        isAsDefined(true);
+        assertEquals(before.get(0), fleet.host("m1").text(files.get(0)));
+        assertEquals(before, files.stream().map(worker::text).toList());
     }
 
     @Test
@@ -312,6 +368,11 @@ class AnyBackupTest {
         var backup = backUp();
         kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.values()))
                 .orThrow();
+        restores(kha.restore(cluster, backup), "m1");
+        isAsDefined(false);
+        for (var stage : List.of(Rotation.TRUST_BOTH, Rotation.ISSUE_NEW)) {
+            kha.apply(kha.rotate(cluster, stage, Rotation.Key.values())).orThrow();
+        }
         restores(kha.restore(cluster, backup), "w1 m1");
         isAsDefined(false);
     }

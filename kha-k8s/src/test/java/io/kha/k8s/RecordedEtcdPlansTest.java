@@ -119,6 +119,7 @@ class RecordedEtcdPlansTest extends WithRecordedPlans {
         var backup = backup();
         kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
                 .orThrow();
+        kha.apply(kha.rotate(cluster, Rotation.ISSUE_NEW)).orThrow();
         record("in a rotation", kha.restore(cluster, backup));
     }
 

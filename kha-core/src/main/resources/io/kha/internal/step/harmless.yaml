@@ -27,6 +27,9 @@
 - why: only the temporary snapshot of this backup is deleted, and those of interrupted ones
   steps: [backup/snapshot]
   ops: [script snapshot, script snapshot-replay]
+- why: only the pieces of interrupted snapshots are deleted
+  steps: [snapshot/restore]
+  ops: [script snapshot-rescue]
 - why: a file is copied only while it is not listed, and so before kha changes it; the list only grows
   steps: [host/originals, host/repositories, host/files, runtime/settings, runtime/settings-used, settings/control-plane, binaries/control-plane-set]
   ops: [write /var/lib/kha/originals, write /var/lib/kha/originals-*]
@@ -229,6 +232,9 @@
 - why: named
   steps: [leaving/reset, reset/host, destroy/cluster]
   ops: [script reset, script sysctl-back, script docker-bridge, run rm -rf /etc/kubernetes/files/*, write *, remove *] # system.files
+- why: the node only stops trusting a CA that the restored cluster does not have
+  steps: [restore/rebuilt]
+  ops: [script restore-trust]
 - why: named
   steps: [restore/rebuilt]
   ops: [script rebuild, write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*, remove /var/lib/kha/restore-wiping, remove /var/lib/kha/rotation*]

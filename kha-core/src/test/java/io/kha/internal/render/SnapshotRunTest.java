@@ -67,6 +67,25 @@ class SnapshotRunTest {
             """));
     }
 
+    @Tag("slow")
+    @Test
+    void aSnapshotIsKeptWithoutAQuorum_andDamagedDataLeavesAMark() throws IOException {
+        var replay = HostScript.of(
+                        "snapshot-replay", folder + "/snapshot-0", folder + "/m1", "/registry", "unshare", "--net", "env")
+                .defining("log_end", List.of("sh", folder + "/etcd-log"));
+        var functions = HostScript.of("snapshot-rescue").calling("replay", replay).functions();
+        assertEquals("first\nsecret\nrefused\nrestore-1\nrestore-2.failed\n", run("snapshot-rescue", functions, """
+            kill -KILL ${pid[@]}
+            echo secret >key
+            keep() { bash run snapshot-rescue $PWD/kept $1 $PWD/snapshot-0 {} $PWD/key >said 2>&1; }
+            keep restore-1 || cat said
+            cat kept/*/nodes kept/*/keys$PWD/key
+            echo damaged >m1/member/snap/db
+            keep restore-2 || echo refused
+            ls -A kept | cut -d- -f2-
+            """));
+    }
+
     @Test
     void everyMembersLogTellsItsEtcd() throws IOException {
         assertEquals("same\nsame\nsame\n", run("snapshot-replay", "", """

@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Kubeadm;
+import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.CertificateAuthority;
@@ -50,6 +51,9 @@ public record BackupContents(
                     Stream.of(PkiFiles.TOKEN_KEY, PkiFiles.TOKEN_PUBLIC_KEY),
                     Stream.of(CaFiles.values()).flatMap(ca -> Stream.of(ca.key(), ca.certificate())))
             .toList();
+
+    /** In a kept snapshot's {@code backup.json}: the keys that were being rotated. */
+    static final String ROTATED = "rotated";
 
     private static final String ENCRYPTION = "encryptionKeys";
     private static final String IDENTITY = "identity";
@@ -277,7 +281,10 @@ public record BackupContents(
         var nodes = new ArrayList<String>();
         about.path("nodes").forEach(name -> nodes.add(name.asText()));
         nodes.addAll(otherNodes(settings));
-        return new BackupContents(taken, settings, about.path("endpoint").asText(), nodes, keys);
+        var signers = new TreeMap<>(keys);
+        about.path(ROTATED).forEach(key -> CaFiles.of(Rotation.Key.valueOf(key.asText()))
+                .ifPresent(ca -> keepSigner(ca, signers)));
+        return new BackupContents(taken, settings, about.path("endpoint").asText(), nodes, signers);
     }
 
     /** The nodes that the backup's definition named. */

@@ -119,13 +119,17 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                                 .with(new Etcdctl(cluster, List.of("etcdctl"))
                                         .command(Etcdctl.url(seen.host().address(), cluster)))
                                 .defining("tool", Etcdctl.tools(seen, fleet));
-                    case REPLAY ->
-                        SnapshotFolder.script("snapshot-replay", folder.path(), data, prefix)
-                                .with(isolated(seen, fleet))
-                                .defining("log_end", EtcdLog.COMMAND);
+                    case REPLAY -> replay(seen, fleet);
                     case REMOVE -> HostScript.of("snapshot", "remove", folder.path());
                 };
         return Decision.change("a backup is made", script.attached(Duration.ofHours(1), Map.of()));
+    }
+
+    HostScript replay(Seen seen, Fleet fleet) {
+        return SnapshotFolder.script(
+                        "snapshot-replay", folder.path(), fleet.cluster().etcd().dataDir(), prefix)
+                .with(isolated(seen, fleet))
+                .defining("log_end", EtcdLog.COMMAND);
     }
 
     /** How the host runs a program of the member's etcd in the folder, without a network: a copy of a member must not reach the other members. */

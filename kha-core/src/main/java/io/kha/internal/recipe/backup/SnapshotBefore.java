@@ -3,10 +3,13 @@ package io.kha.internal.recipe.backup;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcd.EtcdAlarms;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -19,11 +22,13 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
@@ -40,6 +45,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -141,7 +147,11 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                 .filter(master -> cluster.etcd().isStacked() ? sources.contains(master) : !sources.isEmpty())
                 .toList();
         if (able.isEmpty()) {
-            return occasion.withoutQuorum(fleet);
+            return occasion.isIrreversible(fleet) && survivor(masters, fleet).equals(Optional.of(seen.host()))
+                    ? Decision.change(
+                            "etcd has no quorum, and this member has its newest data",
+                            rescue(operation.get(), seen, fleet))
+                    : occasion.withoutQuorum(fleet);
         }
         var source = EtcdMember.of(sources.get(0), fleet);
         var status = EtcdStatus.of(fleet.seen(source.host()).get(source.statusRead()));
@@ -195,12 +205,42 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                 .toList();
     }
 
-    private List<Op> keep(String operation, EtcdStatus status, Seen seen, Fleet fleet) {
-        var cluster = fleet.cluster();
-        var keys = keys(seen, cluster);
+    /** The master whose own member has the best data. Under an alarm, the longest log may be a corrupt member's. */
+    private static Optional<Host> survivor(List<Host> masters, Fleet planned) {
+        var fleet = PlannedFleet.advisory(planned);
+        var sound = SurvivingMembers.of(fleet).stream()
+                .filter(EtcdAlarms.of(fleet)::isSound)
+                .toList();
+        var best = sound.isEmpty() ? SurvivingMembers.withNewestData(fleet) : sound;
+        return masters.stream().filter(best::contains).findFirst();
+    }
+
+    private static Op rescue(String operation, Seen seen, Fleet fleet) {
+        var part = BackupSnapshot.of(0, seen, fleet.cluster(), BackupSnapshot.Work.REPLAY);
+        var status = EtcdStatus.of(seen.get(EtcdMember.of(seen.host(), fleet).statusRead()));
+        return HostScript.of(
+                        "snapshot-rescue",
+                        Notes.SNAPSHOTS,
+                        operation,
+                        part.folder().path(),
+                        about(status, seen, fleet))
+                .with(keys(seen, fleet.cluster()))
+                .calling("replay", part.replay(seen, fleet))
+                .attached(Duration.ofHours(1), Map.of(SnapshotName.LIST, Op.Unsettled.UNSETTLED));
+    }
+
+    private static String about(EtcdStatus status, Seen seen, Fleet fleet) {
         var about = SavedEtcd.withVersion(BackupContents.withoutKeys(seen, fleet), status)
                 .about();
-        keys.forEach(about.putArray("keys")::add);
+        keys(seen, fleet.cluster()).forEach(about.putArray("keys")::add);
+        Known.orEmpty(() -> RotationNote.of(PlannedFleet.advisory(fleet)))
+                .ifPresent(note -> note.keys().forEach(key -> about.withArray(BackupContents.ROTATED)
+                        .add(key.name())));
+        return about.toString();
+    }
+
+    private List<Op> keep(String operation, EtcdStatus status, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         var ops = new ArrayList<Op>();
         var etcdctl = new ArrayList<>(etcdctl(seen, fleet, ops));
         if (!EtcdArguments.isPlain(cluster)) { // the apiserver's certificate, which every master has
@@ -218,13 +258,13 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                         Notes.SNAPSHOTS,
                         operation,
                         new RunningSettings(seen, cluster).etcdPrefix(),
-                        about.toString(),
+                        about(status, seen, fleet),
                         outdated(operation, seen, fleet.now()).stream()
                                 .map(SnapshotName::toString)
                                 .collect(Collectors.joining(" ")),
                         String.valueOf(occasion.mendsEtcd()),
                         members)
-                .with(keys)
+                .with(keys(seen, cluster))
                 .defining("etcdctl", etcdctl)
                 .attached(Duration.ofHours(1), Map.of(SnapshotName.LIST, Op.Unsettled.UNSETTLED)));
         return ops;

@@ -47,6 +47,11 @@ public interface SnapshotOccasion {
     /** The decision when etcd has no quorum. */
     Decision withoutQuorum(Fleet fleet);
 
+    /** Whether a snapshot is the only way back, so that without a quorum it is made from a member's disk. */
+    default boolean isIrreversible(Fleet fleet) {
+        return false;
+    }
+
     /** Whether the operation goes on after etcd has failed to give a snapshot. */
     default boolean mendsEtcd() {
         return false;

@@ -86,6 +86,12 @@ public record HostScript(String name, List<String> arguments, String functions, 
                 name, arguments, functions + function + "() { " + Words.quote(command) + " \"$@\"; }\n", awaiting);
     }
 
+    /** Gives the script another one, with its arguments, under a short name. */
+    public HostScript calling(String function, HostScript other) {
+        return using(other.functions + function + "() {\nset -- " + Words.quote(other.arguments) + "\n"
+                + ScriptText.of(other.name) + "}\n");
+    }
+
     /** Runs the script under the host's lock. kha cannot end it early, so a long wait belongs into an operation before it. */
     public Op.Exec attached(Duration limit, Map<Read<?>, Object> makes) {
         return exec(null, limit, makes);

@@ -33,6 +33,10 @@ public record EtcdLog(long term, long index, String etcd) {
         return new Read.Command(argv, Duration.ofMinutes(3), true);
     }
 
+    static boolean isReadable(Seen member, Cluster cluster) {
+        return List.of(0, 1).contains(member.get(read(cluster)).exit());
+    }
+
     /** Empty if the host has no log with an entry. Throws if it has one that cannot be read. */
     static Optional<EtcdLog> of(Seen member, Cluster cluster) {
         var answer = CommandOutput.inTime(member, read(cluster));

@@ -91,15 +91,34 @@ public final class SurvivingMembers {
         return edits.isEmpty() ? "" : ", " + Remedy.AS_IN_BACKUP.in(cluster) + edits;
     }
 
-    /** The member of that name, if it has this cluster's data and no other member of its etcd that answers has newer data. */
-    public static Host newest(String name, Fleet fleet) {
-        var cluster = fleet.cluster();
-        var named = cluster.host(name);
+    /** The members with the newest data; none if a log cannot be read, or if they are of several etcds. */
+    public static List<Host> withNewestData(Fleet fleet) {
+        if (of(fleet).stream().anyMatch(host -> !EtcdLog.isReadable(fleet.seen(host), fleet.cluster()))) {
+            return List.of();
+        }
+        var logs = logs(fleet);
+        return logs.entrySet().stream()
+                .filter(own -> logs.values().stream()
+                        .allMatch(log -> log.etcd().equals(own.getValue().etcd())
+                                && EtcdLog.NEWER.compare(log, own.getValue()) <= 0))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static Map<Host, EtcdLog> logs(Fleet fleet) {
         var logs = new LinkedHashMap<Host, EtcdLog>();
         of(fleet).stream()
                 .filter(host -> Ownership.isOurs(host, fleet)
                         && EtcdData.trouble(fleet.seen(host), fleet).isEmpty())
-                .forEach(host -> EtcdLog.of(fleet.seen(host), cluster).ifPresent(log -> logs.put(host, log)));
+                .forEach(host -> EtcdLog.of(fleet.seen(host), fleet.cluster()).ifPresent(log -> logs.put(host, log)));
+        return logs;
+    }
+
+    /** The member of that name, if it has this cluster's data and no other member of its etcd that answers has newer data. */
+    public static Host newest(String name, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var named = cluster.host(name);
+        var logs = logs(fleet);
         var own = logs.get(named);
         if (own != null) {
             logs.values().removeIf(log -> !log.etcd().equals(own.etcd()));

@@ -2,6 +2,9 @@ package io.kha.internal.recipe.restore;
 
 import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.backup.SnapshotOccasion;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -36,6 +39,18 @@ record BeforeRestore(Restore restore) implements SnapshotOccasion {
     @Override
     public Decision withoutQuorum(Fleet fleet) {
         return Decision.satisfied();
+    }
+
+    /** Other restores can be undone. Once a member is wiped, the others may have older data than its snapshot. */
+    @Override
+    public boolean isIrreversible(Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        return now.answering(now.cluster().etcdMembers()).stream()
+                        .map(now::seen)
+                        .filter(member -> member.get(RestoreProgress.BEGUN).exists())
+                        .noneMatch(member ->
+                                member.file(Notes.REBUILT).exists() && !EtcdData.exists(member, now.cluster()))
+                && new Misfits(restore, now).includeControlPlane();
     }
 
     /** A restore that fails before its first note begins again under another second. */

@@ -96,10 +96,11 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
 
     @Override
     public Review review() {
-        return new Review(Topic.RESET, plan -> Known.orElse(() -> warnings(plan.fleet()), List.of()));
+        return new Review(Topic.RESET, plan -> Known.orElse(() -> warnings(plan), List.of()));
     }
 
-    private List<Problem> warnings(Fleet fleet) {
+    private List<Problem> warnings(Reviewer.Draft plan) {
+        var fleet = plan.fleet();
         var cluster = fleet.cluster();
         var wiped = fleet.answering(Where.withLeaving(cluster)).stream()
                 .filter(host -> reason(fleet.seen(host), fleet).isPresent())
@@ -124,13 +125,17 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         // A restore that has begun to wipe has kept its snapshot, or has given this warning.
         boolean begun = fleet.answering(cluster.etcdMembers()).stream()
                 .anyMatch(host -> fleet.seen(host).get(RestoreProgress.BEGUN).exists());
-        if (!begun && EtcdMember.healthyAmong(cluster.etcdMembers(), fleet).isEmpty()) {
-            wiped.stream()
+        boolean keeps = plan.steps().stream().anyMatch(step -> step.id().equals(StepId.SNAPSHOT_RESTORE.id()));
+        if (!begun
+                && !keeps
+                && misfits.includeControlPlane()
+                && EtcdMember.healthyAmong(cluster.etcdMembers(), fleet).isEmpty()) {
+            fleet.answering(Lists.concat(cluster.etcdMembers(), wiped)).stream()
                     .filter(host -> fleet.seen(host).file(Notes.ETCD_FORMED).exists())
                     .limit(1)
                     .forEach(host -> all.add(Problem.warning(
                             "restore",
-                            "etcd has no quorum, so this plan keeps no snapshot of the present data, and kha cannot restore from "
+                            "etcd has no quorum and no master can replay its newest log, so this plan keeps no snapshot of the present data, and kha cannot restore from "
                                     + Notes.REBUILT,
                             "if you may need that data and have no copy, first save it by "
                                     + Remedy.BACKUP_FROM.in(cluster, host))));
@@ -162,9 +167,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         if (reason.isEmpty()) {
             return cluster.leaving().contains(seen.host()) || !new Misfits(restore, fleet).mayRebuild()
                     ? Decision.satisfied()
-                    : Decision.of(
-                            "the restore ends a rotation",
-                            NeededOps.removed(seen, ROTATION_MARKERS.toArray(String[]::new)));
+                    : Decision.of("the restore ends a rotation", rotationEnded(seen, cluster));
         }
         var files = RebuildFiles.of(cluster, OutsideAuthority.outside(cluster));
         var id = Restore.ids(seen.text(Misfits.WIPING.path())).findFirst().orElse(restore.id());
@@ -187,6 +190,15 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                 .or(() -> EtcdData.foreign(seen, cluster))
                 .or(() -> StoppedDocker.refusal(seen, cluster))
                 .orElseGet(() -> Decision.change(reason.get(), ops));
+    }
+
+    private List<Op> rotationEnded(Seen seen, Cluster cluster) {
+        var trust = cluster.masters().contains(seen.host())
+                ? List.<Op>of()
+                : new RestoredTrust(restore, seen, cluster).ops();
+        return Lists.concat(trust, NeededOps.removed(seen, ROTATION_MARKERS.toArray(String[]::new))).stream()
+                .distinct()
+                .toList();
     }
 
     private static Op wipe(String id, RebuildFiles files, Seen seen, Fleet fleet) {

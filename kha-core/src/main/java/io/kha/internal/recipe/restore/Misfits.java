@@ -13,6 +13,8 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -27,6 +29,14 @@ record Misfits(Restore restore, Fleet fleet) {
     /** Whether the restore has yet to replace etcd's data. Afterwards no host is wiped. */
     boolean mayRebuild() {
         return !new RestoreProgress(fleet).isCommitted(restore.id()) && !restore.isVoid(fleet);
+    }
+
+    /** Whether the restore has yet to wipe a master or a member of etcd. */
+    boolean includeControlPlane() {
+        var cluster = fleet.cluster();
+        return mayRebuild()
+                && fleet.answering(Lists.concat(Where.mastersAndEtcd(cluster), cluster.leaving())).stream()
+                        .anyMatch(host -> reason(host).isPresent());
     }
 
     /** Why a host has to be rebuilt; empty if it fits or is bare. */
@@ -70,10 +80,8 @@ record Misfits(Restore restore, Fleet fleet) {
         return fleet.cluster().masters().contains(seen.host())
                 ? RestoredKeys.differing(restore, seen, fleet.cluster()).stream()
                         .anyMatch(BackupContents.PATHS::contains)
-                : !restore.contents()
-                        .identity()
-                        .authorities()
-                        .containsAll(new Ownership(fleet).of(seen.host()).authorities());
+                : !new RestoredTrust(restore, PlannedFleet.advisory(fleet).seen(seen.host()), fleet.cluster())
+                        .suffices();
     }
 
     private Optional<String> ofMaster(Seen seen, String patch) {

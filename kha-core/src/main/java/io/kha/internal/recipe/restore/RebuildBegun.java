@@ -2,7 +2,6 @@ package io.kha.internal.recipe.restore;
 
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.NeededOps;
-import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
@@ -30,10 +29,7 @@ final class RebuildBegun extends FixedReadsStep implements MaintenanceStep {
         var cluster = fleet.cluster();
         var misfits = new Misfits(restore, fleet);
         var begun = NeededOps.text(seen, RestoreProgress.BEGUN.path(), "");
-        if (begun.isEmpty()
-                || !misfits.mayRebuild()
-                || fleet.answering(Lists.concat(Where.mastersAndEtcd(cluster), cluster.leaving())).stream()
-                        .allMatch(host -> misfits.reason(host).isEmpty())) {
+        if (begun.isEmpty() || !misfits.includeControlPlane()) {
             return Decision.satisfied();
         }
         var former = FormerCluster.of(fleet)

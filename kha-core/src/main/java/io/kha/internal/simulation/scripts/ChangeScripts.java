@@ -201,6 +201,10 @@ record ChangeScripts(SimulatedHost host) {
         HostParts.of(host).units.restart("kubelet.service", false);
     }
 
+    void restoreTrust(List<String> paths) {
+        paths.forEach(path -> trust(path.replaceAll(".*/|\\.conf$", "")));
+    }
+
     private void trust(String kubeconfig) {
         edit(kubeconfig, "certificate-authority-data", Json.base64(host.text(Trust.PKI + "ca.crt")));
     }

@@ -93,6 +93,7 @@ final class HostScripts implements Program {
             case "snapshot" -> Snapshots.take(host, arguments);
             case "snapshot-replay" -> Snapshots.replay(host, arguments);
             case "snapshot-keep" -> Snapshots.keep(host, arguments, new String(input, StandardCharsets.UTF_8));
+            case "snapshot-rescue" -> Snapshots.rescue(host, arguments, new String(input, StandardCharsets.UTF_8));
             case "snapshot-now" -> SnapshotTimers.now(host, arguments.get(0));
             case "restore-try" -> {} // simulated hosts have room and etcdutl
             case "restore-prepare" -> Snapshots.prepare(host, arguments);
@@ -105,6 +106,7 @@ final class HostScripts implements Program {
             case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet
             case "restart-master" -> HostParts.of(host).units.restart("kubelet.service", false);
             case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input, arguments);
+            case "restore-trust" -> new ChangeScripts(host).restoreTrust(arguments);
             case "restore-addons" -> new ChangeScripts(host).restoreAddons();
             case "set-dns" -> new KubeadmAddons(host).setImage("coredns");
             case "set-kubelet" -> new ChangeScripts(host).setKubelet(input, arguments);

@@ -83,10 +83,25 @@ final class Snapshots {
             }
         }
         var cluster = asked(host, arguments.get(6));
+        save(host, named(host, arguments, 7), cluster);
+        Stream.of(arguments.get(4).split(" "))
+                .filter(old -> !old.isEmpty())
+                .forEach(old -> host.delete(top + "/" + old));
+    }
+
+    /** {@code snapshot-rescue FOLDER OPERATION PART ABOUT KEY..}. */
+    static void rescue(SimulatedHost host, List<String> arguments, String script) {
+        var data = script.replace("'", "").split("set -- " + arguments.get(2) + " ", 2)[1].split(" ", 2)[0];
+        replay(host, List.of(named(host, arguments, 4), data));
+    }
+
+    /** Makes the folder of a kept snapshot, with all but etcd's data. */
+    private static String named(SimulatedHost host, List<String> arguments, int firstKey) {
+        var top = arguments.get(0);
         var folder = top + "/"
                 + host.now().truncatedTo(ChronoUnit.SECONDS).toString().replaceAll("[-:]", "") + "-" + arguments.get(1);
         HostParts.of(host).files.mkdir(top, "0700", "root:root");
-        for (var key : arguments.subList(7, arguments.size())) {
+        for (var key : arguments.subList(firstKey, arguments.size())) {
             host.write(
                     folder + "/keys" + key,
                     "0600",
@@ -94,10 +109,7 @@ final class Snapshots {
                     Objects.requireNonNull(HostParts.of(host).files.node(key)).bytes());
         }
         host.write(folder + "/backup.json", arguments.get(3) + "\n");
-        save(host, folder, cluster);
-        Stream.of(arguments.get(4).split(" "))
-                .filter(old -> !old.isEmpty())
-                .forEach(old -> host.delete(top + "/" + old));
+        return folder;
     }
 
     /** {@code sh -c .. etcd-log MEMBER}. */

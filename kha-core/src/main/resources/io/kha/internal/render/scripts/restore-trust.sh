@@ -1,0 +1,5 @@
+# plan: let the node's kubeconfigs trust only the backup's CA
+# The restore restarts their programs later.
+for file; do
+  [ ! -e "$file" ] || guarded edit "$file" "$(trusting)"
+done
