@@ -9,7 +9,6 @@ import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Event;
 import io.kha.Host;
-import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Progress;
@@ -30,7 +29,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * An upgrade, a restore and a rotation each meet a second event, in the layout of {@code kha init}. The lab needs four masters and two
- * workers. Each test leaves the definition in the lab's state, so the next can also run alone on a lab that is still up.
+ * workers. Each test leaves the definition in the lab's state, so the next can also run alone on a lab that is still up. Tests 2 to 5
+ * and tests 6 to 9 each use up the spare master, so they are two parts of the proof, which both begin with the first test.
  */
 @Tag("proof")
 @Tag("kept")
@@ -158,6 +158,17 @@ class SecondFailureTest extends OnTheLab {
 
     @Test
     @Order(6)
+    void theMastersAreUpgradedWithoutAFailedRequest() throws IOException {
+        var upgraded = define(defined().with(c -> c.kubernetes(newer).maintenance(m -> m.holdWorkers(true))));
+        try (var requests = new ProxiedRequests("worker-1")) {
+            kha.apply(shown(kha.plan(upgraded)), Progress.console()).orThrow();
+            runs(newer, upgraded.masters());
+            assertEquals(List.of(), requests.failed());
+        }
+    }
+
+    @Test
+    @Order(7)
     void aMasterDiesBetweenTwoStagesOfARotation() {
         script.ssh(WITNESS, "cp -rT /etc/kubernetes/pki old");
         kha.apply(shown(kha.rotate(defined(), Rotation.TRUST_BOTH, Rotation.Key.values())), Progress.console())
@@ -167,24 +178,21 @@ class SecondFailureTest extends OnTheLab {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void itIsReplacedWithinTheRotation() throws IOException {
-        script.wipe("master-2");
-        script.strip("master-2");
-        kha.close();
-        kha = Kha.over(lab.ssh()); // with the new host key
         replace("master-1", "master-2", "master-3", "master-4");
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void theRotationEndsAsTheStatusAdvises() {
         for (var stage : List.of(Rotation.ISSUE_NEW, Rotation.DISTRUST_OLD)) {
             says(kha.status(defined()).unfinished(), "kha.rotate(cluster, Rotation." + stage + ")");
             kha.apply(shown(kha.rotate(defined(), stage)), Progress.console()).orThrow();
         }
         isHealthy();
-        runs(older, defined().hosts());
+        runs(older, defined().workers());
+        runs(defined().kubernetes().toString(), defined().masters());
         for (var file : List.of("ca.crt", "front-proxy-ca.crt", "etcd/ca.crt", "sa.pub")) {
             var now = script.ssh(WITNESS, "cat /etc/kubernetes/pki/" + file);
             assertFalse(now.contains(script.ssh(WITNESS, "cat old/" + file)), "the old " + file + " is still trusted");
