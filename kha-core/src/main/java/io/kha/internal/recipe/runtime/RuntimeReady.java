@@ -5,10 +5,12 @@ import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
@@ -113,15 +115,22 @@ public final class RuntimeReady extends NamedStep {
                         && !kubeletAsksRuntime(seen, cluster)
                         && reportsDriver(fleet.seen(m), cluster)
                         && reportsDriver(seen, cluster)); // without an answer the host is checked again before it joins
-        return master.filter(m -> !cgroupDriver(seen, cluster).equals(cgroupDriver(fleet.seen(m), cluster)))
+        return master.filter(m -> !cgroupDriver(seen, cluster).equals(mastersDriver(fleet.seen(m), cluster)))
                 .map(
                         m -> Decision.refused(
                                 seen.host().name(),
                                 "the container runtime has the cgroup driver " + cgroupDriver(seen, cluster) + ", but "
-                                        + m + " has " + cgroupDriver(fleet.seen(m), cluster)
+                                        + m + " has " + mastersDriver(fleet.seen(m), cluster)
                                         + ", so the kubelet would not start",
                                 "use the same driver on both hosts: in Docker set \"exec-opts\": [\"native.cgroupdriver=systemd\"] in daemon.json, in"
                                         + " containerd set SystemdCgroup = true in its configuration, then restart the runtime"));
+    }
+
+    /** A master that has yet to leave Docker keeps Docker's driver, whatever its containerd has now. */
+    private static String mastersDriver(Seen master, Cluster cluster) {
+        return Known.orElse(() -> Pending.moveToContainerd(master, cluster), false)
+                ? CommandOutput.of(master, DOCKER_DRIVER).strip()
+                : cgroupDriver(master, cluster);
     }
 
     /** Whether the kubelet asks the runtime for the driver and ignores its own configuration (KEP-4033). */
@@ -166,7 +175,7 @@ public final class RuntimeReady extends NamedStep {
         return definedDriver(fleet.cluster())
                 .or(() -> ControlPlane.existing(fleet)
                         .filter(m -> reportsDriver(fleet.seen(m), fleet.cluster()))
-                        .map(m -> cgroupDriver(fleet.seen(m), fleet.cluster())))
+                        .map(m -> mastersDriver(fleet.seen(m), fleet.cluster())))
                 .map("systemd"::equals)
                 .orElse(true);
     }
