@@ -22,6 +22,7 @@ import io.kha.PlannedStep;
 import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Rotation;
+import io.kha.Secret;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -266,6 +267,27 @@ class RepairFirstTest {
     }
 
     @Test
+    void encryptionKeepsNoWorkerBehindTheDrainsForAPolicy() {
+        var wanted = grown(PINNED).with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
+        fleet.forget();
+        kha.apply(kha.plan(wanted)).orThrow();
+        assertEquals(List.of("w3", "m1", "m2", "m3", "w1", "w2"), turns());
+        assertEquals(List.of("m1", "w1", "w3"), pinned());
+        assertTrue(kha.plan(wanted).isUpToDate());
+    }
+
+    @Test
+    void inABegunUpgradeAWorkerWaitsOnlyForThePolicyOfMasters() {
+        failsAt(NEW, "m2", "kubeadm upgrade");
+        var wanted = grown(PINNED).with(c -> c.kubernetes("1.37.2"));
+        kha.apply(kha.plan(wanted)).orThrow();
+        assertEquals("m1 m2 m3 w3 w1 w2 m1 m2 m3 w1 w2", String.join(" ", turns()));
+        says(ran("^m3: .*(script drain|kubeadm upgrade)").get(0), "script drain");
+        assertEquals(List.of("m1", "w1", "w3"), pinned());
+        assertTrue(kha.plan(wanted).isUpToDate());
+    }
+
+    @Test
     void aPolicyThatOnlyANewWorkerHasCanBeTakenBack() {
         var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
         var later = new MaintenanceWindow(now.plusHours(5), now.plusHours(6), ZoneOffset.UTC);
@@ -288,7 +310,7 @@ class RepairFirstTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"m1 w1, false, m1 w2 m1 w1", "w1, true, w2 w1 m1"})
+    @CsvSource({"m1 w1, false, m1 w2 m1 w1", "w1, true, w2 w1 m1", "m1 w1, true, m1 w2 w1 m1"})
     void aWorkerWaitsOnlyForTheRuntimeOfMasters(String packaged, boolean held, String order) {
         on(SimulatedFleet.of(List.of(hosts("m1 w1 w2"))));
         var binary = "/usr/bin/containerd";
@@ -313,8 +335,9 @@ class RepairFirstTest {
         says(node("w1"), "containerd://2.");
     }
 
-    @Test
-    void aWorkerJoinsWhileAnotherCannotLeaveDocker() {
+    @ParameterizedTest
+    @CsvSource({"w1, w2 w1 m1 w1", "m1, m1 w2 w1 m1 w1"})
+    void aWorkerJoinsBeforeAnotherLeavesDocker(String blocked, String order) {
         on(SimulatedFleet.of(List.of(hosts("m1 w1 w2"))));
         var docker = OLD.with(c -> c.masters(hosts("m1"))
                 .workers(hosts("w1"))
@@ -323,9 +346,9 @@ class RepairFirstTest {
                 .runtime(ContainerRuntime.docker()));
         kha.apply(kha.plan(docker)).orThrow();
         var moved = docker.with(c -> c.kubernetes("1.24.17").runtime(ContainerRuntime.containerd()));
-        failsAt(moved, "w1", "script drain");
+        failsAt(moved, blocked, "script drain");
         kha.apply(kha.plan(moved.with(c -> c.workers(hosts("w1 w2"))))).orThrow();
-        assertEquals(List.of("w2", "w1", "m1", "w1"), turns());
+        assertEquals(order, String.join(" ", turns()));
     }
 
     @ParameterizedTest
@@ -351,6 +374,25 @@ class RepairFirstTest {
                         .filter(step -> step.id().equals("etcd/configured"))
                         .map(PlannedStep::host)
                         .toList());
+    }
+
+    @Test
+    void anEditOfEtcdIsRefusedIfItWouldWaitForARemovalThatWaitsForIt() {
+        var external = OLD.with(c -> c.masters(hosts("m1"))
+                .workers(List.of())
+                .etcd(Etcd.external(e -> e.members(hosts("m1 m2 m3")))));
+        on(SimulatedFleet.of(List.of(hosts("m1 m2 m3 m4 w1"))));
+        kha.apply(kha.plan(external)).orThrow();
+        var moved = external.with(c -> c.workers(hosts("w1"))
+                .etcd(Etcd.external(e -> e.members(hosts("m1 m2 m4"))))
+                .leaving(List.of(hosts("m3"))));
+        var edited = moved.with(c -> c.etcd(moved.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
+        var wanted = edited.with(c -> c.kubernetes("1.37.2"));
+        says(kha.plan(edited).postponed(), "etcd/configured");
+        says(kha.plan(wanted.with(c -> c.workers(List.of()))).postponed(), "etcd/configured");
+        says(kha.plan(wanted).errors(), "only when these have left: [m3]", "the change of hosts alone");
+        kha.apply(kha.plan(moved)).orThrow();
+        kha.apply(kha.plan(wanted)).orThrow();
     }
 
     @Test

@@ -167,6 +167,17 @@ class RoutineChangesTest {
     }
 
     @Test
+    void noAddonIsRemovedWhileItsReplacementWaits() {
+        var web = with(WEB.formatted(ON_W1)).addons().all().get(0);
+        applied(CLUSTER.with(c -> c.addons(Addons.of(web, Manifests.of("former", MAP)))));
+        editWeb("{template: {spec: {nodeSelector: {kubernetes.io/hostname: mistyped}}}}");
+        var next = Manifests.of("next", MAP.replace("old", "new"));
+        var plan = kha.plan(CLUSTER.with(c -> c.workers(W1, W2, W3).addons(Addons.of(web, next))));
+        assertEquals(List.of(), plan.postponed());
+        says(plan.diff(), "manifests/next");
+    }
+
+    @Test
     void aJoinPostponesNeitherAMissingObjectNorHelm() throws IOException {
         var grown = applied(addon(true, WEB.formatted("") + MAP)).with(c -> c.workers(W1, W2, W3));
         editWeb("{replicas: 5}");

@@ -33,7 +33,7 @@ final class Awaited {
 
     private void ended(Graph.Node node, End end) {
         onHost.merge(node.host(), end, Awaited::later);
-        ofStep.merge(node.step().id(), end, Awaited::later);
+        ofStep.merge(node.place(), end, Awaited::later);
         if (!graph.gated(node).isEmpty()) {
             ofGate.put(node, end);
         }

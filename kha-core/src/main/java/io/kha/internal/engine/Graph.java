@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.MaintenanceStep.Group;
+import io.kha.internal.step.MastersPart;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -22,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,17 +36,24 @@ final class Graph {
     /** One step on one host. Nodes are compared by identity, which is fast for many of them. */
     static final class Node {
         private final Step step;
+        private final String place;
         private final Host host;
         private final boolean gate;
 
         private Node(Step step, Host host, boolean gate) {
-            this.step = step;
+            this.step = MastersPart.unwrapped(step);
+            this.place = step.id();
             this.host = host;
             this.gate = gate;
         }
 
         Step step() {
             return step;
+        }
+
+        /** The id by which steps wait for this node: its step's, or that of a {@link MastersPart}. */
+        String place() {
+            return place;
         }
 
         Host host() {
@@ -133,8 +142,9 @@ final class Graph {
                 var node = new Node(placement.step(), host, false);
                 nodes.add(node);
                 byHost.computeIfAbsent(host, h -> new ArrayList<>()).add(node);
-                byStep.computeIfAbsent(node.step().id(), s -> new LinkedHashMap<>())
-                        .put(host, node);
+                for (var id : List.of(node.step().id(), node.place())) {
+                    byStep.computeIfAbsent(id, s -> new LinkedHashMap<>()).put(host, node);
+                }
             }
         }
         recipe.placements()
@@ -146,11 +156,18 @@ final class Graph {
         }
     }
 
-    private static List<Group> groups(Placement placement, Cluster cluster) {
+    private List<Group> groups(Placement placement, Cluster cluster) {
         var hosts = List.copyOf(new LinkedHashSet<Host>(placement.where().apply(cluster)));
-        return placement.rolling() && placement.step() instanceof MaintenanceStep step
+        var all = placement.rolling() && MastersPart.unwrapped(placement.step()) instanceof MaintenanceStep step
                 ? step.groups(hosts, cluster)
                 : List.of(new Group(hosts, 1));
+        var ahead = byStep.getOrDefault(placement.step().id(), Map.of());
+        Predicate<Host> here = placement.step() instanceof MastersPart
+                ? cluster.masters()::contains
+                : host -> !ahead.containsKey(host);
+        return all.stream()
+                .map(group -> new Group(group.hosts().stream().filter(here).toList(), group.atOnce()))
+                .toList();
     }
 
     private List<Node> withGates(List<Node> own) {
@@ -168,10 +185,10 @@ final class Graph {
         placement.after().forEach(earlier -> follow(id, earlier));
         if (placement.rolling()) {
             rolling.add(id);
-            var own = List.copyOf(at(id));
+            var own = at(id).stream().filter(node -> node.place().equals(id)).toList();
 
             if (!own.isEmpty()
-                    && placement.step() instanceof MaintenanceStep step
+                    && own.get(0).step() instanceof MaintenanceStep step
                     && step.gatesFirstHost()
                     && !placement.gate().isEmpty()) {
                 repeat(placement.gate(), own.get(0));
@@ -189,7 +206,7 @@ final class Graph {
                 last = end == first ? last : own.subList(Math.max(first, end - group.atOnce()), end);
                 first = end;
             }
-            if (rollingSteps.getOrDefault(placement.gate(), Set.of()).contains(id)
+            if (rollingSteps.getOrDefault(placement.gate(), Set.of()).contains(MastersPart.unwrapped(placement.step()).id())
                     && at(id).stream().noneMatch(n -> at(placement.gate(), n.host()) != null)) {
                 follow(placement.gate(), id); // it is proven of the last host too
             }
@@ -275,12 +292,12 @@ final class Graph {
 
     /** The steps that must be done on every host before this node starts. */
     Set<String> after(Node node) {
-        return (node.isGate() ? declared : after).getOrDefault(node.step().id(), Set.of());
+        return (node.isGate() ? declared : after).getOrDefault(node.place(), Set.of());
     }
 
     /** The steps that wait until this one is done on every host. */
     Set<String> before(Node node) {
-        return before.getOrDefault(node.step().id(), Set.of());
+        return before.getOrDefault(node.place(), Set.of());
     }
 
     /** The nodes on other hosts that must be done before this node starts. */

@@ -36,7 +36,7 @@ final class Schedule {
         }
         graph.nodes().stream()
                 .filter(n -> !n.isGate())
-                .forEach(n -> left.merge(n.step().id(), 1, Integer::sum));
+                .forEach(n -> left.merge(n.place(), 1, Integer::sum));
     }
 
     /** Marks a node as done and wakes the hosts that waited for it. */
@@ -49,7 +49,7 @@ final class Schedule {
             done(gate);
             wake(gate.host());
         }
-        if (!node.isGate() && left.merge(node.step().id(), -1, Integer::sum) == 0) {
+        if (!node.isGate() && left.merge(node.place(), -1, Integer::sum) == 0) {
             graph.before(node).forEach(id -> graph.at(id).forEach(n -> wake(n.host())));
         }
     }

@@ -4,6 +4,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.MastersPart;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
@@ -28,7 +29,7 @@ final class SkippedSteps {
                 .collect(Collectors.toSet());
         return Recipe.of(agenda.ordered(recipe).placements().stream()
                 .map(p -> ids.contains(p.gate()) ? p.rolling("") : p)
-                .map(p -> skipped.test(p.step()) ? Placement.on(cluster -> List.of(), p.step()) : p)
+                .map(p -> skipped.test(MastersPart.unwrapped(p.step())) ? Placement.on(cluster -> List.of(), p.step()) : p)
                 .toList());
     }
 }

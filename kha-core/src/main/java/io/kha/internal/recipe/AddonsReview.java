@@ -29,6 +29,9 @@ final class AddonsReview {
 
     /** A workload that was scaled by hand may be why a host is added. New nodes need the network and the cloud's controller as defined. */
     static List<Problem> keepChangesByHand(Draft plan) {
+        if (StepId.CHARTS_REMOVED.isAmong(plan.steps()) || StepId.ADDONS_OBJECTS_REMOVED.isAmong(plan.steps())) {
+            return List.of(); // removals come first, and their replacement must not wait behind a postponed add-on
+        }
         var fleet = plan.fleet();
         var planned = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
         for (var addon : fleet.cluster().addons().all()) {

@@ -20,9 +20,12 @@ import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
+import io.kha.step.Recipe;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,6 +33,7 @@ import java.util.stream.Stream;
 
 /** Lets hosts join before maintenance, as far as kubeadm's version skew allows, and postpones restarts for which etcd has no spare member. */
 record RepairFirst(Draft plan, Fleet fleet) {
+    private static final List<String> RUNTIMES = List.of(StepId.UPGRADE_RUNTIME.id(), StepId.UPGRADE_CONTAINERD.id());
     private static final Pattern HOST_PATH = Pattern.compile("(?:\\bpath: \"?|--audit-policy-file=)(/[^\\s\"]+)");
 
     static List<Problem> review(Draft plan) {
@@ -40,8 +44,9 @@ record RepairFirst(Draft plan, Fleet fleet) {
             return List.of();
         }
         var it = new RepairFirst(plan, plan.fleet());
-        it.upgradeBeforeWorkersRuntimes();
-        it.joinBeforeDrains();
+        var moves = it.controlPlaneBeforeDrains();
+        plan.requests().moved().addAll(moves);
+        it.joinBeforeDrains(new Agenda(List.of(), moves).ordered(plan.recipe()));
         Availability.of(plan).stream()
                 .filter(disruption -> disruption.outage() == Outage.ETCD_RESTART)
                 .forEach(it::spareQuorum);
@@ -90,20 +95,40 @@ record RepairFirst(Draft plan, Fleet fleet) {
                         "finish the postponed work first, with all hosts in service"));
     }
 
-    /** No kubelet may be newer than an apiserver, so a host joins after the upgrade. That needs the new runtime only on masters. */
-    private void upgradeBeforeWorkersRuntimes() {
-        var drains = plan.steps().stream()
-                .filter(step -> StepId.UPGRADE_RUNTIME.is(step) || StepId.UPGRADE_CONTAINERD.is(step))
-                .toList();
-        var masters = fleet.cluster().masters().stream().map(Host::name).toList();
-        if (!drains.isEmpty()
-                && drains.stream().noneMatch(step -> masters.contains(step.host()))
-                && Trait.JOINS.isAmong(plan.steps())
-                && StepId.UPGRADE_ADDONS.isAmong(plan.steps())) {
-            plan.requests()
-                    .moved()
-                    .add(new Agenda.Move(StepId.UPGRADE_IMAGES.id(), StepId.UPGRADE_ADDONS.id(), drains.get(0).id()));
+    /** A host joins after the control plane has its version and encryption keys, so these go ahead of drains for policies and runtimes. */
+    private List<Agenda.Move> controlPlaneBeforeDrains() {
+        var ids = ids(plan.recipe());
+        var first = StepId.UPGRADE_IMAGES.id();
+        var last = StepId.UPGRADE_ADDONS.id();
+        if (!Trait.JOINS.isAmong(plan.steps()) || !ids.contains(first) || ids.indexOf(last) < ids.indexOf(first)) {
+            return List.of();
         }
+        var planned = Lists.grouped(plan.steps(), PlannedStep::id);
+        var passed = ids.subList(0, ids.indexOf(first)).stream()
+                .filter(planned::containsKey)
+                .dropWhile(id -> !id.equals(Drains.KUBELET_STATE.id()) && !RUNTIMES.contains(id))
+                .toList();
+        if (passed.isEmpty()
+                || !passed.stream().allMatch(id -> yieldsToJoins(id, passed))
+                || ids.subList(ids.indexOf(first), ids.indexOf(last) + 1).stream()
+                        .filter(planned::containsKey)
+                        .allMatch(id -> yieldsToJoins(id, passed))) {
+            return List.of();
+        }
+        var masters = fleet.cluster().masters().stream().map(Host::name).toList();
+        var ofMasters = passed.stream()
+                .filter(id -> planned.getOrDefault(id, List.of()).stream().anyMatch(it -> masters.contains(it.host())))
+                .toList();
+        var moves = new ArrayList<>(List.of(new Agenda.Move(first, last, passed.get(0))));
+        // kubeadm's upgrade needs the master's runtime, and would give its kubelet a stored policy without a drain.
+        if (StepId.UPGRADE_CONTROL_PLANE.isAmong(plan.steps()) || ofMasters.stream().anyMatch(RUNTIMES::contains)) {
+            ofMasters.forEach(id -> moves.add(Agenda.Move.ofMasters(id, first)));
+        }
+        return moves;
+    }
+
+    private static List<String> ids(Recipe recipe) {
+        return recipe.placements().stream().map(it -> it.step().id()).toList();
     }
 
     /** Restarts without a drain yield only if they wait behind the drains for a kubelet's policy. */
@@ -113,11 +138,12 @@ record RepairFirst(Draft plan, Fleet fleet) {
                         && (Trait.SETS_KUBELET.isOf(step) || Trait.RENEWS.isOf(step)));
     }
 
-    private void joinBeforeDrains() {
-        var ids = plan.recipe().placements().stream().map(it -> it.step().id()).toList();
+    private void joinBeforeDrains(Recipe recipe) {
+        var ids = ids(recipe);
         var planned = plan.steps().stream().map(PlannedStep::id).distinct().toList();
-        var ahead = planned.stream()
-                .filter(id -> ids.contains(id) && ids.indexOf(id) < ids.indexOf(StepId.SETTINGS_NOTED.id()))
+        var ahead = ids.stream()
+                .limit(Math.max(0, ids.indexOf(StepId.SETTINGS_NOTED.id())))
+                .filter(planned::contains)
                 .toList();
         int at = ahead.size();
         while (at > 0 && yieldsToJoins(ahead.get(at - 1), ahead.subList(0, at))) {

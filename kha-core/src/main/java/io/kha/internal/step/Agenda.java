@@ -21,8 +21,22 @@ public record Agenda(List<String> postponed, List<Move> moved) {
 
     /** The steps from {@code first} to {@code last} come just before the step {@code before}, and end before it begins. */
     public record Move(String first, String last, String before) {
+        /** Moves a step only on the masters. */
+        public static Move ofMasters(String step, String before) {
+            return new Move(MastersPart.idOf(step), MastersPart.idOf(step), before);
+        }
+
         public Recipe in(Recipe recipe) {
-            var all = new ArrayList<>(recipe.placements());
+            var all = new ArrayList<Placement>();
+            for (var it : recipe.placements()) {
+                var part = new MastersPart(it.step());
+                if (part.id().equals(first)) {
+                    all.add(new Placement(part, it.where(), it.after(), it.rolling(), it.gate()));
+                    all.add(it.after(first));
+                } else {
+                    all.add(it);
+                }
+            }
             var ids = all.stream().map(it -> it.step().id()).toList();
             int to = ids.indexOf(before);
             int from = ids.indexOf(first);
@@ -80,7 +94,8 @@ public record Agenda(List<String> postponed, List<Move> moved) {
             return step.equals(StepId.CHART_READY.ofAddon(addon)) || step.equals(StepId.MANIFESTS_READY.ofAddon(addon));
         }
         if (isOneOf(postponed, StepId.CHART_READY, StepId.MANIFESTS_READY)) {
-            return StepId.of(step).isEmpty(); // only later add-ons and users' steps build on an add-on
+            // Later add-ons and users' steps may build on it, and an add-on that waits may still use a former VIP.
+            return StepId.of(step).isEmpty() || isOneOf(step, StepId.SETTINGS_FORMER_VIP);
         }
         if (Trait.JOINS.isOf(step)) { // a host joins with the definition's version and endpoint
             return Trait.SETS_VERSION.isOf(postponed)
