@@ -105,11 +105,7 @@ final class Resources implements AutoCloseable {
         Job job;
         try {
             job = ClusterJob.of(
-                    plan,
-                    recipe,
-                    () -> inventories.fetched(plan.cluster(), progress, cancellation),
-                    absent,
-                    restores);
+                    plan, recipe, () -> inventories.fetched(plan.cluster(), progress, cancellation), absent, restores);
         } catch (KhaException e) {
             if (cancellation.isCancelled()) { // during a download
                 return new Outcome.Cancelled(0, plan);
@@ -150,8 +146,7 @@ final class Resources implements AutoCloseable {
                 .filter(host -> Known.orElse(() -> Ownership.isOurs(host, fleet), true))
                 .map(Host::name)
                 .toList();
-        return engine.plan(
-                resolved, ClusterJob.renew(leaving, HostNames.of(resolved, absent)));
+        return engine.plan(resolved, ClusterJob.renew(leaving, HostNames.of(resolved, absent)));
     }
 
     /** The job that applies a definition. */

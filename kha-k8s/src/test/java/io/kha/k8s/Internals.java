@@ -70,12 +70,7 @@ final class Internals {
         var inventories = (Inventories) field(resources, "inventories");
         var restores = (Restores) field(resources, "restores");
         try {
-            return ClusterJob.of(
-                    plan,
-                    kha.recipe(),
-                    () -> inventories.fetched(plan.cluster()),
-                    Set.of(),
-                    restores);
+            return ClusterJob.of(plan, kha.recipe(), () -> inventories.fetched(plan.cluster()), Set.of(), restores);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

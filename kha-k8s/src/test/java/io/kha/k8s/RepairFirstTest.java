@@ -242,12 +242,15 @@ class RepairFirstTest {
 
     private List<String> pinned() {
         return Stream.of("m1", "w1", "w3")
-                .filter(name -> fleet.host(name).text("/var/lib/kubelet/config.yaml").contains("reservedSystemCPUs"))
+                .filter(name ->
+                        fleet.host(name).text("/var/lib/kubelet/config.yaml").contains("reservedSystemCPUs"))
                 .toList();
     }
 
     private List<String> turns() {
-        return ran("kubeadm join|script drain").stream().map(line -> line.substring(0, 2)).toList();
+        return ran("kubeadm join|script drain").stream()
+                .map(line -> line.substring(0, 2))
+                .toList();
     }
 
     private void on(SimulatedFleet other) {
@@ -329,7 +332,8 @@ class RepairFirstTest {
         failsAt(wanted, "w1", "script drain");
         says(node("w2"), "v1.38.0");
         says(
-                kha.plan(wanted.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60))))).errors(),
+                kha.plan(wanted.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60)))))
+                        .errors(),
                 "before the node has the runtime");
         Converged.to(kha, wanted);
         says(node("w1"), "containerd://2.");
@@ -378,9 +382,8 @@ class RepairFirstTest {
 
     @Test
     void anEditOfEtcdIsRefusedIfItWouldWaitForARemovalThatWaitsForIt() {
-        var external = OLD.with(c -> c.masters(hosts("m1"))
-                .workers(List.of())
-                .etcd(Etcd.external(e -> e.members(hosts("m1 m2 m3")))));
+        var external = OLD.with(
+                c -> c.masters(hosts("m1")).workers(List.of()).etcd(Etcd.external(e -> e.members(hosts("m1 m2 m3")))));
         on(SimulatedFleet.of(List.of(hosts("m1 m2 m3 m4 w1"))));
         kha.apply(kha.plan(external)).orThrow();
         var moved = external.with(c -> c.workers(hosts("w1"))

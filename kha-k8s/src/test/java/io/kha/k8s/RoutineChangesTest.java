@@ -196,7 +196,8 @@ class RoutineChangesTest {
                 .binaries(Binaries.units())
                 .addons(with(WEB.formatted("")).addons()));
         var hosts = Built.fleet(cluster, List.of(M1, W1, W2));
-        hosts.ask("PATCH", DEPLOYMENT + "?fieldManager=kubectl", "application/merge-patch+json", "{spec: {replicas: 5}}");
+        hosts.ask(
+                "PATCH", DEPLOYMENT + "?fieldManager=kubectl", "application/merge-patch+json", "{spec: {replicas: 5}}");
         try (var other = Built.kha(hosts)) {
             says(other.plan(cluster.with(c -> c.workers(W1, W2))).postponed(), "stays so while hosts join");
         }
@@ -208,7 +209,8 @@ class RoutineChangesTest {
                 .replace("Deployment", "DaemonSet")
                 .replace("replicas: 2", "minReadySeconds: 1")
                 .replace("web", "cilium");
-        var cluster = CLUSTER.with(c -> c.workers(W1).network(Cni.install("10.244.0.0/16", Manifests.of("net", agent))));
+        var cluster =
+                CLUSTER.with(c -> c.workers(W1).network(Cni.install("10.244.0.0/16", Manifests.of("net", agent))));
         var hosts = Built.fleet(cluster, List.of(M1, W1, W2));
         hosts.ask(
                 "PATCH",

@@ -90,7 +90,8 @@ class UnfinishedWorkTest extends WithSeededHosts {
 
     @Test
     void aLeavingNodeIsToldFromAForgottenOne() {
-        var status = kha.status(cluster.with(c -> c.masters(m1, m2).workers(List.of()).leaving(List.of(w1))));
+        var status = kha.status(
+                cluster.with(c -> c.masters(m1, m2).workers(List.of()).leaving(List.of(w1))));
         assertTrue(status.toString().matches("(?s).*are leaving:\nHOST[^\n]*\nw1 .*"), status::toString);
         assertTrue(status.toString().matches("(?s).*the definition:\nHOST[^\n]*\nm3 .*"), status::toString);
         assertTrue(status.toJson().contains("\"leaving\" : true"), status::toJson);

@@ -206,7 +206,9 @@ final class Graph {
                 last = end == first ? last : own.subList(Math.max(first, end - group.atOnce()), end);
                 first = end;
             }
-            if (rollingSteps.getOrDefault(placement.gate(), Set.of()).contains(MastersPart.unwrapped(placement.step()).id())
+            if (rollingSteps
+                            .getOrDefault(placement.gate(), Set.of())
+                            .contains(MastersPart.unwrapped(placement.step()).id())
                     && at(id).stream().noneMatch(n -> at(placement.gate(), n.host()) != null)) {
                 follow(placement.gate(), id); // it is proven of the last host too
             }

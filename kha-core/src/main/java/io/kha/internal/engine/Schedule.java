@@ -34,9 +34,7 @@ final class Schedule {
             order.put(hosts.get(i), i);
             awake.add(i);
         }
-        graph.nodes().stream()
-                .filter(n -> !n.isGate())
-                .forEach(n -> left.merge(n.place(), 1, Integer::sum));
+        graph.nodes().stream().filter(n -> !n.isGate()).forEach(n -> left.merge(n.place(), 1, Integer::sum));
     }
 
     /** Marks a node as done and wakes the hosts that waited for it. */

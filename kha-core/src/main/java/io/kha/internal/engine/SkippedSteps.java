@@ -29,7 +29,9 @@ final class SkippedSteps {
                 .collect(Collectors.toSet());
         return Recipe.of(agenda.ordered(recipe).placements().stream()
                 .map(p -> ids.contains(p.gate()) ? p.rolling("") : p)
-                .map(p -> skipped.test(MastersPart.unwrapped(p.step())) ? Placement.on(cluster -> List.of(), p.step()) : p)
+                .map(p -> skipped.test(MastersPart.unwrapped(p.step()))
+                        ? Placement.on(cluster -> List.of(), p.step())
+                        : p)
                 .toList());
     }
 }

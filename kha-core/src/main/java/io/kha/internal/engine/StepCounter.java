@@ -66,7 +66,9 @@ final class StepCounter {
 
     /** Counts a step that is finished and checked. */
     void done(Graph.Node node, boolean acted) {
-        if (shown(node) && (acted || due.contains(node)) && done.add(List.of(node.step().id(), node.host().name()))) {
+        if (shown(node)
+                && (acted || due.contains(node))
+                && done.add(List.of(node.step().id(), node.host().name()))) {
             listener.accept(new Event.Proven(node.host().name(), node.step().id(), done.size(), plan.changes()));
         }
     }

@@ -64,6 +64,7 @@ public final class MutableDraft {
 
     /** Whether the files that an apply sends may be missing. */
     public boolean forRenewal;
+
     private @Nullable Draft earlier;
 
     MutableDraft(String name) {

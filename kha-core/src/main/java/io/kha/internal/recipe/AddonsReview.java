@@ -73,7 +73,9 @@ final class AddonsReview {
                         "add-on " + release,
                         Repairs.absence(out, cluster)
                                 + ", and the apply fails if a Helm hook needs that node or its pods. The last revision has "
-                                + Lists.few(pods.stream().map(pod -> hook(pod, excuse)).toList()),
+                                + Lists.few(pods.stream()
+                                        .map(pod -> hook(pod, excuse))
+                                        .toList()),
                         "if so, leave the add-on as it was until the host is back; then "
                                 + Remedy.END_REPAIR.in(cluster, Lists.few(names)))));
         return warnings;

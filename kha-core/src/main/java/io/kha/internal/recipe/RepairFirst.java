@@ -121,7 +121,8 @@ record RepairFirst(Draft plan, Fleet fleet) {
                 .toList();
         var moves = new ArrayList<>(List.of(new Agenda.Move(first, last, passed.get(0))));
         // kubeadm's upgrade needs the master's runtime, and would give its kubelet a stored policy without a drain.
-        if (StepId.UPGRADE_CONTROL_PLANE.isAmong(plan.steps()) || ofMasters.stream().anyMatch(RUNTIMES::contains)) {
+        if (StepId.UPGRADE_CONTROL_PLANE.isAmong(plan.steps())
+                || ofMasters.stream().anyMatch(RUNTIMES::contains)) {
             ofMasters.forEach(id -> moves.add(Agenda.Move.ofMasters(id, first)));
         }
         return moves;

@@ -43,8 +43,8 @@ import java.util.stream.Stream;
 final class UnfinishedPart implements StatusPart {
     private record Marked(String kind, String what, List<Unfinished> markers) {}
 
-    private static final Marked UPGRADE = new Marked(
-            "upgrade", "is not in place everywhere", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
+    private static final Marked UPGRADE =
+            new Marked("upgrade", "is not in place everywhere", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
     private static final Marked RENEWAL = new Marked(
             "renewal",
             "programs may still use their earlier certificates",

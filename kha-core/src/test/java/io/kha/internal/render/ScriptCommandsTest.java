@@ -99,8 +99,8 @@ class ScriptCommandsTest {
 
     /** The functions of scripts, and those that steps put before them. */
     private static Set<String> functions() throws IOException {
-        var function =
-                Pattern.compile("\\.(?:defining|calling)\\(\\s*\"(\\w+)\"|(?:^|[\\s\"';]|\\\\n)([a-z_]\\w*)\\(\\) ?[{(]");
+        var function = Pattern.compile(
+                "\\.(?:defining|calling)\\(\\s*\"(\\w+)\"|(?:^|[\\s\"';]|\\\\n)([a-z_]\\w*)\\(\\) ?[{(]");
         var names = new TreeSet<String>();
         for (var file : Lists.concat(files("resources"), files("java/io/kha/internal"))) {
             var text = Files.readString(file);

@@ -71,9 +71,16 @@ class SnapshotRunTest {
     @Test
     void aSnapshotIsKeptWithoutAQuorum_andDamagedDataLeavesAMark() throws IOException {
         var replay = HostScript.of(
-                        "snapshot-replay", folder + "/snapshot-0", folder + "/m1", "/registry", "unshare", "--net", "env")
+                        "snapshot-replay",
+                        folder + "/snapshot-0",
+                        folder + "/m1",
+                        "/registry",
+                        "unshare",
+                        "--net",
+                        "env")
                 .defining("log_end", List.of("sh", folder + "/etcd-log"));
-        var functions = HostScript.of("snapshot-rescue").calling("replay", replay).functions();
+        var functions =
+                HostScript.of("snapshot-rescue").calling("replay", replay).functions();
         assertEquals("first\nsecret\nrefused\nrestore-1\nrestore-2.failed\n", run("snapshot-rescue", functions, """
             kill -KILL ${pid[@]}
             echo secret >key

@@ -92,7 +92,8 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
 
     static boolean areOnlyChangedByHand(Chart chart, Fleet now) {
         return settled(chart, now)
-                .filter(it -> missing(it, now).isEmpty() && !byHand(chart, it, now).isEmpty())
+                .filter(it ->
+                        missing(it, now).isEmpty() && !byHand(chart, it, now).isEmpty())
                 .isPresent();
     }
 

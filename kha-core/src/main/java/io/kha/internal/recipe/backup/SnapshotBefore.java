@@ -233,9 +233,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         var about = SavedEtcd.withVersion(BackupContents.withoutKeys(seen, fleet), status)
                 .about();
         keys(seen, fleet.cluster()).forEach(about.putArray("keys")::add);
-        Known.orEmpty(() -> RotationNote.of(PlannedFleet.advisory(fleet)))
-                .ifPresent(note -> note.keys().forEach(key -> about.withArray(BackupContents.ROTATED)
-                        .add(key.name())));
+        Known.orEmpty(() -> RotationNote.of(PlannedFleet.advisory(fleet))).ifPresent(note -> note.keys()
+                .forEach(key -> about.withArray(BackupContents.ROTATED).add(key.name())));
         return about.toString();
     }
 

@@ -27,7 +27,8 @@ public record Unfinished(String work) {
     public Optional<String> or(Seen seen, Optional<String> reason) {
         return reason.or(() -> Optional.of(seen.get(read()))
                 .filter(FileState::exists)
-                .map(marker -> marker.size() == CHANGED_FILE.length() + 1 ? CHANGED_FILE : "an earlier run did not finish"));
+                .map(marker ->
+                        marker.size() == CHANGED_FILE.length() + 1 ? CHANGED_FILE : "an earlier run did not finish"));
     }
 
     /** Makes the work due, because a file that it puts in force is about to change. */

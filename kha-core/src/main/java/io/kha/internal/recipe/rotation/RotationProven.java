@@ -52,7 +52,8 @@ record RotationProven(Rotation stage) implements Step {
                 ? Decision.satisfied()
                 : Decision.refused(
                         seen.host().name(),
-                        "these files have not come through the stage " + Remedy.spelled(stage, fleet) + ": " + String.join(", ", behind),
+                        "these files have not come through the stage " + Remedy.spelled(stage, fleet) + ": "
+                                + String.join(", ", behind),
                         "remove " + RotationStep.MARKERS + "* on the host, and apply that stage again");
     }
 

@@ -102,7 +102,8 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
     public static boolean isBehind(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         return !cluster.masters().contains(seen.host())
-                && Settled.unlessPending(() -> (cluster.kubernetes().atLeast(1, 24) && Pending.moveToContainerd(seen, cluster))
+                && Settled.unlessPending(() -> (cluster.kubernetes().atLeast(1, 24)
+                                        && Pending.moveToContainerd(seen, cluster))
                                 || (reasonToDrain(seen, fleet).isPresent() && RuntimeCheck.isTooOld(seen, cluster)))
                         .orElse(false);
     }

@@ -38,7 +38,8 @@ final class StoredKubeletFields {
         return areStored(master, fleet)
                 ? List.of()
                 : Lists.with(
-                        SettingsStep.checkFields("KubeletConfiguration", cluster.kubeadm().kubelet(), master, fleet),
+                        SettingsStep.checkFields(
+                                "KubeletConfiguration", cluster.kubeadm().kubelet(), master, fleet),
                         MARKER.begin(),
                         SettingsStep.script("store-kubelet", master, cluster)
                                 .attached(Duration.ofMinutes(3), ApiLists.LEASES),

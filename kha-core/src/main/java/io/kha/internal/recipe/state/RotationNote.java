@@ -121,7 +121,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
             }
             var remedy = joinFirst(plan) + note.remedy(plan.fleet().cluster());
             if (Trait.ENDS_RESTORE.isIn(plan.recipe()) && Trait.NEEDS_ONE_AUTHORITY.isAmong(plan.steps())) {
-                return List.of(Problem.error("rotation", note.state(plan.fleet()), remedy)); // no part of an undo can wait
+                return List.of(
+                        Problem.error("rotation", note.state(plan.fleet()), remedy)); // no part of an undo can wait
             }
             for (var step : plan.steps()) {
                 if (!note.isOver() && Trait.NEEDS_ONE_AUTHORITY.isOf(step.id())) {

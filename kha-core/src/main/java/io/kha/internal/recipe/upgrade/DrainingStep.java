@@ -89,7 +89,8 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
     public final boolean isDue(List<Host> nodes, Fleet fleet) {
         return fleet.answering(nodes).stream()
                 .map(fleet::seen)
-                .anyMatch(seen -> due(seen, fleet).isPresent() || !openGates(seen, fleet).isEmpty());
+                .anyMatch(seen ->
+                        due(seen, fleet).isPresent() || !openGates(seen, fleet).isEmpty());
     }
 
     /** The nodes that one of these steps still has to drain, after those that go out for repair. */

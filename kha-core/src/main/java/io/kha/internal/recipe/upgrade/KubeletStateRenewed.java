@@ -116,7 +116,8 @@ public final class KubeletStateRenewed extends DrainingStep {
     private static boolean awaitsUpload(Seen worker, Seen master, Fleet now) {
         return !noted(SettingGroup.KUBELET, now.seen(master.host()), now).isEmpty()
                 || (!noted(SettingGroup.KUBELET, worker, now).isEmpty()
-                        && master.get(Unfinished.of(SettingGroup.KUBELET).read()).exists());
+                        && master.get(Unfinished.of(SettingGroup.KUBELET).read())
+                                .exists());
     }
 
     private static boolean isNode(Seen seen, Fleet fleet) {

@@ -24,7 +24,11 @@ public record PoliciesKept(Step setting, KubeletStateRenewed policies) implement
                 .map(policies -> Recipe.of(recipe.without(policies.id()).placements().stream()
                         .map(it -> policies.standsInFor(it.step())
                                 ? new Placement(
-                                        new PoliciesKept(it.step(), policies), it.where(), it.after(), it.rolling(), it.gate())
+                                        new PoliciesKept(it.step(), policies),
+                                        it.where(),
+                                        it.after(),
+                                        it.rolling(),
+                                        it.gate())
                                 : it)
                         .toList()))
                 .orElse(recipe);

@@ -99,7 +99,8 @@ public record PlannedDrains(
     /** The workers that this upgrade leaves to a later plan, as all stages but the last do. */
     private static Set<String> held(Draft plan) {
         var fleet = plan.fleet();
-        boolean upgrades = Trait.SETS_VERSION.isAmong(plan.steps()) && Known.orElse(() -> Pending.upgrade(fleet), false);
+        boolean upgrades =
+                Trait.SETS_VERSION.isAmong(plan.steps()) && Known.orElse(() -> Pending.upgrade(fleet), false);
         return fleet.answering(fleet.cluster().workers()).stream()
                 .filter(worker -> upgrades && fleet.cluster().holdsVersion(worker))
                 .map(Host::name)
@@ -109,7 +110,8 @@ public record PlannedDrains(
     private static List<Problem> laterRefusals(Map<String, Problem> byBudget) {
         return byBudget.values().stream()
                 .filter(it -> it.severity() == Problem.Severity.ERROR)
-                .map(it -> Problem.warning(it.where(), "when a later plan upgrades the workers, " + it.what(), it.remedy()))
+                .map(it -> Problem.warning(
+                        it.where(), "when a later plan upgrades the workers, " + it.what(), it.remedy()))
                 .toList();
     }
 

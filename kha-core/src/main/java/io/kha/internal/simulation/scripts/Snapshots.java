@@ -91,7 +91,9 @@ final class Snapshots {
 
     /** {@code snapshot-rescue FOLDER OPERATION PART ABOUT KEY..}. */
     static void rescue(SimulatedHost host, List<String> arguments, String script) {
-        var data = script.replace("'", "").split("set -- " + arguments.get(2) + " ", 2)[1].split(" ", 2)[0];
+        var data = script.replace("'", "")
+                .split("set -- " + arguments.get(2) + " ", 2)[1]
+                .split(" ", 2)[0];
         replay(host, List.of(named(host, arguments, 4), data));
     }
 
