@@ -116,6 +116,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
         fleet.host("m2").write("/etc/os-release", "ID=debian\nVERSION_ID=\"11\"\n");
         fleet.host("w1").write("/usr/bin/containerd", "containerd 1.5.13");
         record("containerd for a new host", planWith(c -> c.workers(w1, m2).downloads(d -> d)));
+        fleet.host("m1").write("/usr/bin/containerd", "containerd 1.5.13");
         fleet.host("w1").write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--max-pods=50\n");
         record("an upgrade with a kubelet's own flags", planWith(c -> c.kubernetes("1.36.3")
                 .downloads(d -> d)));

@@ -56,7 +56,7 @@ public final class Engine implements AutoCloseable {
     public Plan plan(Cluster cluster, Job job) throws InterruptedException {
         var before = connections.executions();
         var facts = facts(cluster, job.leftAlone(cluster));
-        var planner = planner(cluster, job, facts, new Postponements());
+        var planner = planner(cluster, job, facts);
         var plan = planner.result(connections.executions() - before);
         var highlights = highlights(job, planner, facts, !plan.errors().isEmpty());
         return job.identified(plan.withHighlights(highlights), view(cluster, facts, Inventory.EMPTY));
@@ -66,6 +66,10 @@ public final class Engine implements AutoCloseable {
         return job.highlights(planner.draft(), refused).stream()
                 .map(facts.redactor()::clean)
                 .toList();
+    }
+
+    private Planner planner(Cluster cluster, Job job, Facts facts) throws InterruptedException {
+        return planner(cluster, job, facts, new Postponements());
     }
 
     private Planner planner(Cluster cluster, Job job, Facts facts, Postponements postponements)
