@@ -43,6 +43,7 @@ class JavaCallsTest {
             "ContentCodec Map.of(",
             "ControllerRoll Kha.verify",
             "Decision Decision.satisfied(",
+            "InventoryReader DefinitionFiles.read(",
             "MissingApi Kha.Builder",
             "MissingSteps Kha.Builder",
             "OutsideAuthority kha.requests",

@@ -85,7 +85,7 @@ final class Runner {
         var tries = new GateTries(plan.cluster(), connections, survey, failure, listener, clock, cancellation, closing);
         this.turns = new NodeTurns(graph, schedule, tries, closing);
         this.awaited = new Awaited(graph);
-        this.secondCheck = new SecondCheck(() -> view(null), survey, facts, failure, this::idle);
+        this.secondCheck = new SecondCheck(() -> view(null, cells), survey, facts, failure, this::idle);
         this.lateReads = new LateReads(
                 graph, connections, survey, facts, failure, listener, busy::add, this::idle, this::apiMayStart);
         this.recovery = new Recovery(plan.cluster(), graph, connections, facts, survey, failure, listener, this::idle);
@@ -97,17 +97,17 @@ final class Runner {
         if (failure.none()) {
             survey.read(graph);
             apiWasDown = facts.isOutOfReach(Fleet.API);
-            job.otherCluster(plan, view(null))
-                    .or(() -> job.overtaken(plan, view(null)))
+            job.otherCluster(plan, view(null, cells))
+                    .or(() -> job.overtaken(plan, view(null, cells)))
                     .ifPresent(failure::of);
             var overlay = new Overlay(facts);
             var planned = view(overlay, CellBox.PLANNED);
             counter.begin(graph.nodes(), planned, overlay);
             new AbsentHosts(plan.cluster(), graph, facts, job.absent()).skip(schedule, failure);
-            turns.begin(view(null));
+            turns.begin(view(null, cells));
         }
         if (failure.none()) {
-            var now = new LossSurvey(graph, facts, survey, view(null)).of(plan.steps(), lateReads::unreadable);
+            var now = new LossSurvey(graph, facts, survey, view(null, cells)).of(plan.steps(), lateReads::unreadable);
             LossBounds.refusal(plan, now).ifPresent(failure::of);
         }
         if (failure.none() && !cancellation.isCancelled()) {
@@ -161,7 +161,7 @@ final class Runner {
     /** Decides as many steps of a host as can be decided now, and sends what they want done as one batch. */
     private void advance(Host host) {
         var overlay = new Overlay(facts);
-        var fleet = view(overlay);
+        var fleet = view(overlay, cells);
         var batch = new StepBatch();
         for (var node : schedule.from(host)) {
             if (schedule.isDone(node)) {
@@ -235,10 +235,6 @@ final class Runner {
             overlay.touched(host).stream().filter(facts.asked(host)::contains).forEach(batch.reads::add);
             execute(host, batch);
         }
-    }
-
-    private FleetView view(@Nullable Overlay overlay) {
-        return view(overlay, cells);
     }
 
     private FleetView view(@Nullable Overlay overlay, Cells values) {
