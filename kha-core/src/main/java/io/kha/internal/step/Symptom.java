@@ -12,6 +12,8 @@ import java.util.List;
 public record Symptom(Finding finding, Sign sign, String cause) {
     public enum Sign {
         NONE,
+        /** The cluster only differs from its definition, which says nothing of how well it works. */
+        DIFFERS,
         /** The hosts have no cluster yet. */
         UNBUILT,
         /** A certificate has expired that an apply replaces. */
@@ -29,6 +31,12 @@ public record Symptom(Finding finding, Sign sign, String cause) {
     /** The findings as a check returns them; {@link #in} gives the symptoms back. */
     public static List<Finding> findings(List<Symptom> symptoms) {
         return new Findings(List.copyOf(symptoms));
+    }
+
+    /** Marks all findings of a check as {@link Sign#DIFFERS}. */
+    public static List<Finding> differences(List<Finding> findings) {
+        return findings(
+                findings.stream().map(it -> new Symptom(it, Sign.DIFFERS)).toList());
     }
 
     public static List<Symptom> in(List<Finding> findings) {
