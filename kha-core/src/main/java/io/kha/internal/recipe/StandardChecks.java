@@ -9,6 +9,7 @@ import io.kha.internal.recipe.binaries.UnitsCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.certificates.CertificatesPart;
 import io.kha.internal.recipe.certificates.ServingCertificatesCheck;
+import io.kha.internal.recipe.drift.DriftCheck;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.endpoint.ProxyCheck;
 import io.kha.internal.recipe.endpoint.ReadyApiserversCheck;
@@ -62,6 +63,7 @@ public final class StandardChecks {
                 new ContainerdHolds(),
                 new ImagesCheck(),
                 new KubeletCheck(),
+                new DriftCheck(),
                 new VersionsCheck(),
                 new UnitsCheck(),
                 new ControllerManagerCheck(),

@@ -38,6 +38,7 @@ class ChaptersTest {
             "certificates",
             "upgrade",
             "settings",
+            "drift",
             "hardening",
             "foreign",
             "backup",
