@@ -4,7 +4,6 @@ answers:
   apt-get -q update: |
     echo 'Err:1 http://mirror.example.org/debian stable InRelease'
     echo "W: Failed to fetch http://mirror.example.org/debian  Could not resolve 'mirror.example.org'" >&2
-reliable: {apt-get -q update: the case is what it prints}
 calls: [dpkg *, apt-get -q update]
 exit: 1
 output: ["none of the host's repositories answered*Could not resolve"]

@@ -5,8 +5,8 @@ files:
   /etc/kha/no-proxy.env: "no_proxy=10.0.0.10\n"
 answers:
   dpkg --force-confold --configure -a:
-  apt-get -q update:
+  apt-get -q update: echo Hit:1 http://mirror.example.org/debian stable InRelease
   apt-get -q -y -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold --with-new-pkgs upgrade: |
-    bash -c 'echo "$DEBIAN_FRONTEND $https_proxy $no_proxy"' >/state/updated
+    bash -c 'echo "$DEBIAN_FRONTEND $NEEDRESTART_SUSPEND $https_proxy $no_proxy"' >/state/updated
 calls: [dpkg *, apt-get -q update, apt-get * upgrade]
-after: {/state/updated: 'noninteractive http://proxy.example.org:3128 10.0.0.10'}
+after: {/state/updated: 'noninteractive 1 http://proxy.example.org:3128 10.0.0.10'}

@@ -1,8 +1,8 @@
 use: yum
 answers:
   modprobe -nq br_netfilter: test -e /state/modules
-  yum -y install kernel-modules-extra: touch /state/modules
-calls: [rpm -qa, yum -y update, modprobe -nq br_netfilter, yum -y install kernel-modules-extra]
+  yum -y --setopt=exit_on_lock=0 install kernel-modules-extra: touch /state/modules
+calls: [yum * makecache, rpm -qa, yum -y --setopt=exit_on_lock=0 update, modprobe -nq br_netfilter, yum -y --setopt=exit_on_lock=0 install kernel-modules-extra]
 after: {/state/updated: '', /state/modules: ''}
 again:
-  calls: [rpm -qa, yum -y update, modprobe -nq br_netfilter]
+  calls: [yum * makecache, rpm -qa, yum -y --setopt=exit_on_lock=0 update, modprobe -nq br_netfilter]

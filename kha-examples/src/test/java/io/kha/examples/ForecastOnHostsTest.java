@@ -65,6 +65,7 @@ class ForecastOnHostsTest extends OnTheLab {
         persistently("uncordon", "worker-2");
         budget("fine");
 
+        script.emptyRepository(unequal);
         var updated = unequal.with(c -> c.maintenance(m -> m.hostUpdate("now").drainTimeout(Duration.ofSeconds(30))));
         var beforeTheBudget = kha.plan(updated);
         budget("guarded");

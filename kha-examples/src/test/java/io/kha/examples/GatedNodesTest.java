@@ -82,6 +82,7 @@ class GatedNodesTest extends OnTheLab {
 
     @Test
     void noFurtherNodeIsDrainedUntilTheGatesPass() throws IOException, InterruptedException {
+        script.emptyRepository(withBusybox());
         kha.apply(kha.plan(withBusybox())).orThrow();
         script.ssh("master-1", "touch /run/reboot-required");
         script.ssh("worker-1", "touch /srv/rebuilding");

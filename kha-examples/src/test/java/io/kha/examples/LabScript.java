@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import io.kha.Cluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,13 @@ final class LabScript {
     /** A shell's command line on a host. */
     String ssh(String host, String command) {
         return run("ssh", host, command);
+    }
+
+    /** Gives the hosts an empty repository of apt, because an update fails on a host that has none. */
+    void emptyRepository(Cluster cluster) {
+        var command = "mkdir -p /srv/empty /etc/apt/sources.list.d && touch /srv/empty/Packages"
+                + " && echo 'deb [trusted=yes] file:/srv/empty ./' >/etc/apt/sources.list.d/empty.list";
+        cluster.hosts().forEach(host -> ssh(host.name(), command));
     }
 
     private String run(String... arguments) {

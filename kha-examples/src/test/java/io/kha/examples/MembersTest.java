@@ -142,6 +142,7 @@ class MembersTest extends OnTheLab {
     void onlyHostsThatNeedItAreRebootedByAnUpdate() {
         script.ssh("master-2", "touch /run/reboot-required /run/not-rebooted");
         script.ssh("master-3", "touch /run/not-rebooted");
+        script.emptyRepository(of(4, 2, 3));
         become(of(4, 2, 3).with(c -> c.maintenance(m -> m.hostUpdate("first"))));
         script.ssh("master-2", "test ! -e /run/not-rebooted");
         script.ssh("master-3", "test -e /run/not-rebooted");

@@ -31,8 +31,8 @@ install() {
         echo 'apt-get is not there: this host is not of the Debian family' >&2
         return 127
     }
-    DEBIAN_FRONTEND=noninteractive SYSTEMD_OFFLINE=1
-    export DEBIAN_FRONTEND SYSTEMD_OFFLINE
+    DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 SYSTEMD_OFFLINE=1
+    export DEBIAN_FRONTEND NEEDRESTART_SUSPEND SYSTEMD_OFFLINE
     [ -z "$cut" ] || renewed || return
     [ "$source" = - ] ||
         aptget update -o Dir::Etc::sourcelist="$source" -o Dir::Etc::sourceparts=- -o APT::Get::List-Cleanup=0 || return

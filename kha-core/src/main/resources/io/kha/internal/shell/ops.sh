@@ -57,6 +57,16 @@ take() {
     [ "$1" -eq 0 ] || tool dd bs="$1" count=1 iflag=fullblock status=none
 }
 
+# size, file. dd also succeeds when the connection ends early, and so may the first half of a script.
+received() {
+    take "$1" >"$2" && got=$(wc -c <"$2") || return
+    [ "$got" -eq "$1" ] || {
+        rm -f -- "$2"
+        echo "only $got of $1 bytes of the command's input arrived, so it was not started" >&2
+        return 1
+    }
+}
+
 # One operation: index, seconds, what to do. Nothing is done after one that failed.
 op() {
     [ -z "$halt" ] || return 0
@@ -453,7 +463,7 @@ run() {
         x "$@" </dev/null
         return
     fi
-    take "$n" >"$W/i" || return
+    received "$n" "$W/i" || return
     x "$@" <"$W/i"
     r=$?
     rm -f -- "$W/i"
@@ -504,16 +514,18 @@ detach() {
     *=active | *=activating | *=deactivating | *=reloading)
         [ "$3" = - ] || take "$3" >/dev/null || return
         [ "$was" = "$2" ] || {
-            echo "another command runs as $u: wait for its end, or stop it with systemctl stop $u" >&2
+            echo "another command runs as $u: wait for its end, or stop it with systemctl kill --kill-who=main $u" >&2
             return 1
         }
         ;;
     *)
-        mkdir -p -- "$d" && rm -f -- "$d/intent" "$d/result" "$d/output" "$d/input" && sync -f "$d" || return
-        [ "$3" = - ] || take "$3" >"$d/input" || return
+        mkdir -p -- "$d" && rm -f -- "$d/intent" "$d/result" "$d/output" "$d/input" "$d/started" && sync -f "$d" || return
+        [ "$3" = - ] || received "$3" "$d/input" || return
         printf '%s\n' "$4" >"$d/run" && : >"$d/output" && sync -d "$d/run" && replace "$d/intent" "$2" || return
         tool systemctl reset-failed "$u" </dev/null >/dev/null 2>&1
-        tool systemd-run --quiet --unit="$u" --description="kha run ${u%.service}" /bin/sh "$d/run" </dev/null || {
+        set -- --quiet --unit="$u" --description="kha run ${u%.service}" /bin/sh "$d/run"
+        # needrestart skips a unit that refuses to be stopped. An old systemd does not take this property.
+        tool systemd-run --property=RefuseManualStop=yes "$@" </dev/null 2>/dev/null || tool systemd-run "$@" </dev/null || {
             r=$?
             # Not answered in time it may begin yet: only what systemd does not know was refused.
             s=$(tool systemctl show -p LoadState -- "$u" </dev/null)

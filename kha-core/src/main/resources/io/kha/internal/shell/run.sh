@@ -4,6 +4,12 @@ LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=
 export LC_ALL PATH HOME
 [ ! -f /etc/kha/docker/config.json ] || export DOCKER_CONFIG=/etc/kha/docker
 d=${0%/*}
+# The input is gone after the first start, and bash succeeds on an empty script.
+if [ -e "$d/started" ]; then
+    [ -e "$d/result" ] || echo 'the unit was restarted, which interrupted its command: apply again' >>"$d/output"
+    exit 0
+fi
+: >"$d/started" || exit
 if [ -e "$d/input" ]; then
     exec <"$d/input"
     rm -f -- "$d/input"

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.recipe.base.HostScript;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +17,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptTextTest {
+    @Test
+    void aFailureInsideASubstitutionEndsAScript() throws IOException, InterruptedException {
+        var script = HostScript.of("sysctl-back").using("said=$(sh -c 'exit 7'; echo more)\n");
+        var bash = new ProcessBuilder("bash", "-c", ScriptCase.assembled(script)).start();
+        assertEquals(7, bash.waitFor());
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void noStatusIsLostAndNoCallWaitsForever(String name) {
+        var rules = Map.of(
+                "\\b(local|export) [^;\n]*=\"?\\$\\([^(]", "declare the variable first: this hides the status",
+                "\\b(edit|rewrite) \\S+ \"\\$\\(|\\broom .*\\$\\([^(]", "assign the output first: an argument has no status",
+                "^(?!.*timeout).*\\s(umount -|umount \"|umount;|kubectl --)", "give it a time limit",
+                "^ *sync *$", "name the files: this waits for every mount");
+        rules.forEach((pattern, advice) -> {
+            var found = Pattern.compile(pattern, Pattern.MULTILINE).matcher(ScriptText.of(name));
+            assertFalse(found.find(), () -> found.group() + ": " + advice);
+        });
+    }
+
     @Test
     void commentsGoAndTheLineForPlansStays() {
         assertEquals(

@@ -1,6 +1,7 @@
 package io.kha.internal.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,18 @@ class DetachedResultTest {
 
     @TempDir
     Path folder;
+
+    @Test
+    void aScriptThatWasStoppedHasNoResult_alsoAfterASecondStart() throws Exception {
+        Files.writeString(folder.resolve("input"), "kill $PPID\n");
+        var run = "sync() { :; }\nsleep() { false; }\nset -- bash -s\n" + Script.text("run");
+        for (int start = 0; start < 2; start++) {
+            var process = new ProcessBuilder("sh", "-c", run, folder + "/run").start();
+            assertTrue(process.waitFor(20, TimeUnit.SECONDS));
+            assertTrue(Files.notExists(folder.resolve("result")));
+        }
+        assertTrue(Files.readString(folder.resolve("output")).contains("was restarted"));
+    }
 
     @Test
     void whatIsWrittenMeanwhileIsFlushedBeforeTheCommandEnds() throws Exception {

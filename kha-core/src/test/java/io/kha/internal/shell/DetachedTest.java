@@ -33,15 +33,36 @@ class DetachedTest {
 
     /** Where {@code load} is not empty systemd does not begin it, and says so of what it has loaded. */
     private String detached(String active, String load, String intent, String join) throws Exception {
-        var text = "S=" + folder + "\n" + Script.text("base") + Script.text("ops") + SYSTEMD + "active=" + active
+        return said("active=" + active
                 + " load=" + load + "\ndetach run " + intent + " - 'set -- true' '" + join + "'\necho \"status $?\"\n"
-                + "[ ! -e \"$S/begun\" ] || wc -l <\"$S/begun\"\n";
+                + "[ ! -e \"$S/begun\" ] || wc -l <\"$S/begun\"\n");
+    }
+
+    private String said(String lines) throws Exception {
+        var text = "S=" + folder + "\n" + Script.text("base") + Script.text("ops") + SYSTEMD + lines;
         var process = new ProcessBuilder(List.of("bash", "-c", text))
                 .redirectErrorStream(true)
                 .start();
         var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor(20, TimeUnit.SECONDS);
         return String.join(" ", said.lines().toList());
+    }
+
+    @Test
+    void halfOfAScriptIsNotStarted() throws Exception {
+        for (var call : List.of("detach run one 9 '' ''", "run 9 sh")) {
+            assertEquals(
+                    "only 5 of 9 bytes of the command's input arrived, so it was not started 1",
+                    said("W=$S; echo true | " + call + "; echo $?"));
+        }
+    }
+
+    @Test
+    void theUnitRefusesRestartsWhereSystemdCan_andEachRunStartsAfresh() throws Exception {
+        assertEquals("--property=RefuseManualStop=yes --quiet", said("""
+                systemd-run() { [ "$1" != "$unknown" ] && [ ! -e "$d/started" ] && echo "$1" && echo 0 | tee "$d/started" >"$d/result"; }
+                for unknown in '' --property=RefuseManualStop=yes; do detach run one - '' ''; done
+                """));
     }
 
     @Test

@@ -114,7 +114,8 @@ public record HostScript(String name, List<String> arguments, String functions, 
     }
 
     private Op.Exec exec(@Nullable String run, Duration limit, Map<Read<?>, Object> makes) {
-        var text = text("\"${@:2}\"");
+        // Without this option, bash ignores all failures but the last inside $(..).
+        var text = "shopt -s inherit_errexit\n" + text("\"${@:2}\"");
         var argv = Lists.concat(List.of("bash", "-s", name), arguments);
         return new Call(name).on(awaiting.on(new Op.Exec(argv, Content.of(text), run, limit, makes)));
     }

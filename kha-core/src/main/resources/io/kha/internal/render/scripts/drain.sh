@@ -29,7 +29,7 @@ while true; do
         why="the eviction is refused, see \`kubectl -n $namespace get pdb\`: $refusal"
     fi
     left+=$'\n'"$namespace/$name: $why"
-  done <<<"$said"
+  done <<<"$said" || fail "the list of pods cannot be read: make room in /tmp of $node"
   [ -n "$left" ] || break
   [ $SECONDS -lt $end ] || fail "$node stays cordoned, because these pods are still there after $seconds s:$left"
   sleep 1

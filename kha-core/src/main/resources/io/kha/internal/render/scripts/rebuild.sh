@@ -25,9 +25,16 @@ if [[ -n $member && ! -e $kept/member ]]; then
 fi
 
 # A kubeadm that has outlived its run of kha would write its files again.
+stopped() { # the unit refuses `systemctl stop`; systemd ends its other processes after the main one
+  local state
+  state=$(systemctl show -p ActiveState "$1") || return
+  [[ $state != *=inactive && $state != *=failed ]] || return 0
+  systemctl kill --kill-who=main "$1"
+  return 1
+}
 for run in /var/lib/kha/runs/*; do
   unit=kha-${run##*/}.service
-  [ "$unit" = kha-update.service ] || ! systemctl is-active --quiet "$unit" || systemctl stop "$unit"
+  [ "$unit" = kha-update.service ] || within 200 "$unit does not stop, so nothing was deleted" stopped "$unit"
 done
 
 [ ! -d /etc/kubernetes/pki ] || keep /etc/kubernetes/pki

@@ -6,7 +6,8 @@ change() {
   renew_each "$names" "$@"
   [ -e /var/lib/kha/rotation ] || return 0
   # kubeadm writes one CA only, and the next stage needs both.
-  for name in $names; do [[ $name != *.conf ]] || edit "/etc/kubernetes/$name" "$(trusting)"; done
+  trusted=$(trusting)
+  for name in $names; do [[ $name != *.conf ]] || edit "/etc/kubernetes/$name" "$trusted"; done
 }
 guarded change "$@"
 

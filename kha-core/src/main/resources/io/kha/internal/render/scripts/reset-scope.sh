@@ -4,16 +4,18 @@
 shopt -s nullglob
 have() { command -v "$1" >/dev/null; }
 
-# Sets the arrays points, devices and roots: where something is mounted, and which folder of which file system that is.
+# Sets the arrays points, devices, roots and types: where something is mounted, and which folder of which file system that is.
 read_mounts() {
-  local device root point
-  points=() devices=() roots=()
-  while read -r _ _ device root point _; do
+  local device root point rest
+  points=() devices=() roots=() types=()
+  while read -r _ _ device root point rest; do
     # %b takes a backslash, a zero and up to three digits, so the kernel's \040 before a digit would be misread.
     printf -v point %b "${point//\\/\\0}"
     printf -v root %b "${root//\\/\\0}"
-    points+=("$point") devices+=("$device") roots+=("$root")
+    rest=${rest#* - }
+    points+=("$point") devices+=("$device") roots+=("$root") types+=("${rest%% *}")
   done <<<"$(</proc/self/mountinfo)"
+  [ -n "${points[0]:-}" ] || { echo '/proc/self/mountinfo cannot be read, so it is unknown which volumes are mounted' >&2 && exit 1; }
 }
 
 inside() { [[ $1/ = "${2%/}"/* ]]; } # PATH FOLDER: whether the path is the folder or lies under it
@@ -26,6 +28,9 @@ holder() {
     if inside "$1" "${points[i]}" && [ ${#points[i]} -ge ${#longest} ]; then at=$i longest=${points[i]}; fi
   done
 }
+
+# is_remote PATH: whether it is on a network file system. The path is not touched, because that hangs if the server is gone.
+is_remote() { holder "$1" && [[ ${types[at]} =~ ^(nfs4?|cifs|smb3|ceph|lustre|fuse\.(glusterfs|sshfs))$ ]]; }
 
 # place PATH: sets $at, and $place to the path within its file system.
 place() {
@@ -115,7 +120,8 @@ absent_data() {
   while read -r _ point _; do
     [[ $point = /* ]] || continue
     printf -v point %b "${point//\\/\\0}"
-    point=$(realpath -m "$point")
+    ! is_remote "$point" || continue
+    point=$(timeout -k 1 5 realpath -m "$point") || continue # what does not answer is mounted
     holder "$point"
     if inside "$path" "$point" && [ "${points[at]}" != "$point" ]; then tell unmounted "$point"; fi
   done < <(grep -v '^[[:space:]]*#' /etc/fstab)

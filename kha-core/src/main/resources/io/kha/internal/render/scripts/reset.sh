@@ -6,11 +6,13 @@
 folder=$1 protocol=$2 pods=$3 warned=${4:-}
 
 check() {
-  local found
+  local found absent
   scope "$folder"
   found=$(mounts_in_the_way | cut -d' ' -f2- | sort -u)
   [ -z "$found" ] || fail "nothing was deleted, because the reset would delete files on these mounts; unmount them, then plan again: $found"
-  [ -n "$warned" ] || [ -z "$(absent_data)" ] ||
+  [ -z "$warned" ] || return 0
+  absent=$(absent_data)
+  [ -z "$absent" ] ||
     fail "nothing was deleted, because etcd's data is no longer in $folder; mount its disk, then plan again"
 }
 check
@@ -35,7 +37,20 @@ volumes() { # the deepest first, each ended by a zero byte
   for each in "${points[@]}"; do ! is_volume "$each" || printf '%s\0' "$each"; done | sort -rz
 }
 mounts() { volumes | tr '\0' '\n'; }
-unmounted() { volumes | xargs -r -0 umount; mounts; [ -z "$(mounts)" ]; }
+# unmount ARGUMENT..: a dead disk can block umount beyond SIGKILL, so it gets no pipe that this script would wait for.
+unmount() {
+  local status=0
+  timeout -s KILL 5 umount --no-canonicalize "$@" &>/run/kha-umount || status=$?
+  cat /run/kha-umount && rm /run/kha-umount && return $status
+}
+unmounted() {
+  local each left
+  volumes | while IFS= read -rd '' each; do
+    # A volume whose server does not answer is detached, which also puts its files out of reach.
+    unmount "$each" || [ $? != 137 ] || unmount --lazy --internal-only "$each"
+  done
+  left=$(mounts) && echo "$left" && [ -z "$left" ]
+}
 within 30 'these volumes stay mounted, so nothing was deleted' unmounted
 
 # Not through the CRI, which asks the network's plugin: that may need the API, its agent or its configuration, which are gone.
@@ -107,11 +122,14 @@ within 30 'these volumes stay mounted, so nothing was deleted' unmounted
 
 # Users' kubeconfigs that have this cluster and no other. One in a home on the network may be in use on other hosts.
 for authority in /etc/kubernetes/pki/ca.cr[t] /var/lib/kha/ca.cr[t]; do
+  encoded=$(base64 -w0 "$authority")
+  [ -n "$encoded" ] || continue
   getent passwd | cut -d: -f6 | while read -r home; do
     file=$home/.kube/config
-    { [ -s "$authority" ] && grep -qsF "$(base64 -w0 "$authority")" "$file" && [ "$(grep -c ' server:' "$file")" = 1 ]; } || continue
+    ! is_remote "$file" || continue
+    { timeout -k 1 5 grep -qsF "$encoded" "$file" && [ "$(grep -c ' server:' "$file")" = 1 ]; } || continue
     holder "$(realpath -m "$file")"
-    if [ "${points[at]}" != "$(realpath -m "$file")" ] && df --local "$file" >/dev/null 2>&1; then rm "$file"; fi
+    if [ "${points[at]}" != "$(realpath -m "$file")" ] && timeout -k 1 5 df --local "$file" >/dev/null 2>&1; then rm "$file"; fi
   done
 done
 ! grep -qs '^# Written by kha' /etc/keepalived/keepalived.conf || rm /etc/keepalived/keepalived.conf

@@ -2,7 +2,8 @@
 # effect: restart kubelet
 stage=$1 keys=$2
 pki=/var/lib/kubelet/pki
-guarded edit /etc/kubernetes/kubelet.conf "$(trusting)" # or a copy that other work has left could bring back the old CA
+trusted=$(trusting)
+guarded edit /etc/kubernetes/kubelet.conf "$trusted" # or a copy that other work has left could bring back the old CA
 if [[ $stage = issue-new && $keys = *cluster-ca* ]]; then
   for pair in "$pki"/kubelet-*-kha.pem; do
     ln -sf "$pair" $pki/.kha-new

@@ -5,11 +5,12 @@ shift 2
 
 # Replaces the definition's flags, and keeps kubeadm's. The names are noted first, so that a definition can take back a change that was cut off.
 flags() {
-  local file=/var/lib/kubelet/kubeadm-flags.env names=/var/lib/kha/settings/kubelet-flag-names words word kept=''
+  local file=/var/lib/kubelet/kubeadm-flags.env names=/var/lib/kha/settings/kubelet-flag-names line words word kept=''
   mkdir -p ${names%/*}
   printf '%s\n' $former "${@%%=*}" >>$names
   sync $names
-  read -ra words <<<"$(sed -nE 's/^KUBELET_KUBEADM_ARGS="?//; T; s/"$//; p' $file)"
+  line=$(sed -nE 's/^KUBELET_KUBEADM_ARGS="?//; T; s/"$//; p' $file)
+  read -ra words <<<"$line"
   for word in ${words[@]+"${words[@]}"}; do grep -qxF -e "${word%%=*}" $names || kept+="$word "; done
   printf 'KUBELET_KUBEADM_ARGS="%s%s"\n' "$kept" "$(sed 's/["\\]/\\&/g' <<<"$*")" | replace $file
 }

@@ -28,7 +28,11 @@ for each; do install -D -m 600 "$each" "$part/keys$each"; done
 printf '%s\n' "$about" >"$part/backup.json"
 # A job of its own, because bash ignores failures inside a function whose status is tested.
 save "$part" "$prefix" etcdctl "$member" &
-wait $! || without 'etcd gave no whole snapshot'
+if ! wait $!; then
+  rm -rf "$part"
+  room $((2 * size)) "$top" # a disk that has filled up meanwhile says nothing about etcd
+  without 'etcd gave no whole snapshot'
+fi
 sync -f "$part"
 mv -T "$part" "$top/$name"
 sync "$top"

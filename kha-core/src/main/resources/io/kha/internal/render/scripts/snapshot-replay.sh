@@ -1,11 +1,13 @@
 # plan: make a snapshot in $1 from a copy of the member's data in $2
 # The database file lags behind the log, so a temporary etcd replays the log on a copy. It has no network, and the member's own files are only read.
+# Ends with 3 if the data is at fault, and not the host.
 folder=$1 member=$2/member prefix=$3
 shift 3
-isolated=("$@") copy=$folder/copy etcd=''
+isolated=("$@") copy=$folder/copy etcd='' suspect=''
 rm -rf "${folder%/*}"/snapshot-* # of backups that were interrupted
-size=$(stat -c %s "$member/snap/db")
-room $((2 * size + $(du -sb "$member" | cut -f1))) "${folder%/*}"
+size=$(stat -c %s "$member/snap/db") || exit 3
+all=$(du -sb "$member" | cut -f1) || exit 3
+room $((2 * size + all)) "${folder%/*}"
 umask 077
 mkdir -p "$copy/member"
 cd "$folder"
@@ -16,7 +18,24 @@ stop() {
   wait "$etcd" || true
   etcd=''
 }
-trap 'stop; [ -e "$folder/count" ] || rm -rf "$folder"' EXIT
+clean_up() {
+  local status=$?
+  stop
+  [ ! -e "$folder/count" ] || return 0
+  cd / && rm -rf "$folder"
+  [[ -n $suspect && $status -gt 0 && $status -le 128 ]] || return 0
+  room $((2 * size + all)) "${folder%/*}" # the disk may have filled up meanwhile
+  exit 3
+}
+trap clean_up EXIT
+
+# not_started: fails with the reason. Bad data makes etcd exit by itself.
+not_started() {
+  local status=0 cause='so this data may be damaged'
+  kill -0 "$etcd" 2>/dev/null || wait "$etcd" || status=$?
+  if [ $status = 137 ] || grep -qE 'no space left|disk quota exceeded' log; then suspect='' cause='because the host is short of memory or disk space'; fi
+  fail "etcd does not start on a copy of $member, $cause:"$'\n'"$(grep -E 'panic|fatal| C \|' log | head -n 3 || true; tail -n 5 log)"
+}
 
 # start WORDS FLAG..: runs etcd on the copy until it has logged these words.
 start() {
@@ -28,8 +47,7 @@ start() {
     --advertise-client-urls=unix://client:0 "--quota-backend-bytes=$((size + 2 ** 31))" "$@" >>log 2>&1 &
   etcd=$!
   until grep -qE "$awaited" log; do
-    kill -0 "$etcd" 2>/dev/null && [ $SECONDS -lt $end ] || grep -qE "$awaited" log ||
-      fail "etcd does not start on a copy of $member, so this data may be damaged:"$'\n'"$(grep -E 'panic|fatal| C \|' log | head -n 3 || true; tail -n 5 log)"
+    kill -0 "$etcd" 2>/dev/null && [ $SECONDS -lt $end ] || grep -qE "$awaited" log || not_started
     sleep 0.2
   done
 }
@@ -67,12 +85,15 @@ version=$("${isolated[@]}" etcd --version)
   fail "kha knows the WAL of etcd 3.0 to 3.7, and could lose writes from $member (${version%%$'\n'*}): make this backup with a newer kha"
 
 # The database first: the log may be ahead of it, but not behind.
+suspect=yes
 cp -rL "$member/snap" "$copy/member/"
 mkdir "$copy/member/wal"
 cp "$member"/wal/*.wal "$copy/member/wal/"
+suspect=''
 cmp -s "$member/snap/db" "$copy/member/snap/db" || fail "$member changed while it was copied, so etcd may have a quorum again: make the backup again"
 
 # The first start cuts off a record that a power cut has left half written.
+suspect=yes
 start 'restarting (local )?member'
 stop
 commit_all

@@ -8,9 +8,13 @@ mkdir -p "$top"
 chmod 700 "$top"
 # A job of its own, because bash ignores failures inside a function whose status is tested.
 replay &
-if ! wait $!; then
+status=0
+wait $! || status=$?
+if [ $status = 3 ]; then
   touch "$top/$name.failed"
   fail "the member's disk gave no snapshot, so nothing was changed. For one hour, a new restore goes on without one; to try again, first delete $top/$name.failed"
+elif [ $status != 0 ]; then
+  fail "no snapshot was taken, so nothing was changed. The member's data may be sound: fix the cause above, and restore again; to go on without a snapshot, first create the file $top/$name.failed"
 fi
 for each; do install -D -m 600 "$each" "$part/keys$each"; done
 printf '%s\n' "$about" >"$part/backup.json"

@@ -4,7 +4,8 @@ verb=$1 folder=$2
 data=$3 prefix=$4
 shift 4
 rm -rf /var/lib/kha/snapshot-* # of backups that were interrupted
-room $((2 * $(stat -c %s "$data/member/snap/db"))) /var/lib/kha
+size=$(stat -c %s "$data/member/snap/db")
+room $((2 * size)) /var/lib/kha
 umask 077
 mkdir "$folder"
 trap '[ -e "$folder/count" ] || rm -rf "$folder"' EXIT

@@ -1,0 +1,8 @@
+# The mark lets the next restore go on.
+use: ordinary
+functions: |
+  replay() { exit 3; }
+calls: [date *]
+exit: 1
+output: a new restore goes on without one
+after: {/var/lib/kha/backups/*.failed: ''}
