@@ -22,12 +22,30 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "kha cannot reach {{ $labels.host }} of {{ $labels.cluster }}. kha status says why."
-      - alert: KhaClusterUnhealthy
-        expr: kha_healthy == 0
+      - alert: KhaClusterDown
+        expr: kha_down == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The API of {{ $labels.cluster }} is down. Run kha verify."
+      - alert: KhaStateUnknown
+        # All masters may be dead, or only kha's way to them.
+        expr: kha_healthy == 0 unless on (cluster) kha_down
         for: 20m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.cluster }} does not work as defined, or would not survive the next failure. Run kha verify."
+          summary: "kha cannot tell whether the API of {{ $labels.cluster }} serves. Run kha verify."
+      - alert: KhaNoFailureTolerated
+        expr: kha_degraded == 1 unless on (cluster) kha_failures_tolerated > 0
+        for: 20m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.cluster }} is degraded, and the next failure may stop it. Run kha verify."
+      - alert: KhaClusterDegraded
+        expr: kha_degraded == 1 and on (cluster) kha_failures_tolerated > 0
+        for: 20m
+        labels: {severity: critical}
+        annotations:
+          summary: "A part of {{ $labels.cluster }} has failed; its control plane can take another failure. Run kha verify."
       - alert: KhaCertificatesEnd
         # Keep the 21 days below pki.renewBefore, which is 30 by default: an apply renews nothing earlier.
         expr: min by (cluster) (kha_certificate_end_timestamp_seconds) - time() < 21 * 86400
@@ -41,7 +59,7 @@ groups:
         annotations:
           summary: "The newest snapshot of {{ $labels.cluster }} is {{ $value | humanizeDuration }} old. Run kha verify."
       - alert: KhaDrift
-        expr: kha_plan_changes > 0
+        expr: kha_differs == 1
         for: 1h
         labels: {severity: warning}
         annotations:

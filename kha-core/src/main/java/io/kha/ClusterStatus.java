@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a cluster, as {@link Kha#status} read it: hosts and nodes, leaders, etcd and certificates. {@link Kha#verify} judges a cluster;
- * this class does not. An unknown value is empty. Contains no secret. Immutable.
+ * The state of a cluster, as {@link Kha#status} read it: hosts and nodes, leaders, etcd and certificates. {@link Kha#verify} checks much
+ * more. An unknown value is empty. Contains no secret. Immutable.
  */
 public final class ClusterStatus {
     private final String cluster;
@@ -33,6 +33,7 @@ public final class ClusterStatus {
     private final List<CertificateStatus> certificates;
     private final List<UnfinishedWork> unfinished;
     private final List<String> unknown;
+    private final Health health;
 
     private ClusterStatus(Builder builder, Instant at) {
         this.cluster = builder.cluster.name();
@@ -51,6 +52,7 @@ public final class ClusterStatus {
                 .toList();
         this.unfinished = List.copyOf(builder.unfinished);
         this.unknown = List.copyOf(builder.unknown);
+        this.health = new Redundancy(builder.cluster, this, builder.instances).health();
     }
 
     /** Returns a status with the values that the consumer sets, for tests of programs that use one. All other values are unknown. */
@@ -68,6 +70,11 @@ public final class ClusterStatus {
     /** When the hosts were read, by the clock of the machine that runs kha. */
     public Instant at() {
         return at;
+    }
+
+    /** The state, and how many failures the cluster can take. {@link Report#health()} adds what the checks find. */
+    public Health health() {
+        return health;
     }
 
     /** Whether every host was reachable and {@link #unknown()} is empty. */
@@ -167,6 +174,7 @@ public final class ClusterStatus {
         private final List<UnfinishedWork> unfinished = new ArrayList<>();
         private final Set<String> unknown = new LinkedHashSet<>();
 
+        private final Map<String, Map<String, Boolean>> instances = new LinkedHashMap<>();
         private final Redactor redactor;
 
         private Builder(Cluster cluster) {
@@ -249,6 +257,17 @@ public final class ClusterStatus {
         /** Sets how often the leader of a component has changed. */
         public Builder leaderChanged(String component, int times) {
             leaders.put(component, leader(component).changed(times));
+            return this;
+        }
+
+        /**
+         * Sets whether an instance of a component works, for {@link ClusterStatus#health()}. It works if any call says so.
+         *
+         * @param component {@code apiserver}, {@code endpoint}, or as in {@link Leader#component()}
+         * @param name the master's name, the endpoint's address, or the URL of a member of an existing etcd
+         */
+        public Builder instance(String component, String name, boolean works) {
+            instances.computeIfAbsent(component, any -> new LinkedHashMap<>()).merge(name, works, Boolean::logicalOr);
             return this;
         }
 

@@ -3,7 +3,10 @@ package io.kha;
 import io.kha.internal.document.DrillText;
 import io.kha.internal.util.Shown;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -61,11 +64,7 @@ public final class Drill {
         for (var part : drill.parts) {
             if (!possible(part, cluster)) {
                 throw new IllegalArgumentException(cluster.name() + " cannot have a drill of the part " + part + ": "
-                        + (part.equals(HOST)
-                                ? "the part needs a VIP, three masters, three etcd members and a worker"
-                                : part.equals(ETCD) && cluster.etcd().existing().isPresent()
-                                        ? "kha does not run an existing etcd"
-                                        : "no second host could take over"));
+                        + obstacle(part, cluster));
             }
         }
         if (drill.parts.contains(HOST) && drill.power == null) {
@@ -76,6 +75,22 @@ public final class Drill {
             throw new IllegalArgumentException(cluster.name() + " has no part that a second host could take over");
         }
         return drill;
+    }
+
+    private static String obstacle(String part, Cluster cluster) {
+        if (part.equals(HOST)) {
+            return "the part needs a VIP or node proxies, three masters, three etcd members and a worker";
+        }
+        if (part.equals(ETCD)) {
+            return cluster.etcd().existing().isPresent()
+                    ? "kha does not run an existing etcd"
+                    : "etcd has " + Plan.counted(cluster.etcdMembers().size(), "member") + ", and would lose its quorum";
+        }
+        return exists(part, cluster) ? "no second host could take over" : "the cluster has no VIP";
+    }
+
+    private static boolean exists(String part, Cluster cluster) {
+        return cluster.endpoint().vip().isPresent() || !List.of(LOAD_BALANCER, KEEPALIVED).contains(part);
     }
 
     private static boolean possible(String part, Cluster cluster) {
@@ -140,6 +155,20 @@ public final class Drill {
     /** The parts that are stopped, in order. */
     public List<String> parts() {
         return parts;
+    }
+
+    /** The parts of this cluster that are not stopped, each with the reason. */
+    public Map<String, String> skipped() {
+        var skipped = new LinkedHashMap<String, String>();
+        for (var part : PARTS) {
+            if (!parts.contains(part) && exists(part, cluster)) {
+                var unasked = part.equals(HOST) && power == null
+                        ? "kha was given no way to switch a host off"
+                        : "it was not chosen";
+                skipped.put(part, possible(part, cluster) ? unasked : obstacle(part, cluster));
+            }
+        }
+        return Collections.unmodifiableMap(skipped);
     }
 
     /** How to switch a host off and on, if the caller has set it. */

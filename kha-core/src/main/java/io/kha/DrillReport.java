@@ -9,8 +9,12 @@ import io.kha.internal.util.Shown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What a drill has shown of a cluster: who took over and after how long, and what users of the API noticed. Immutable. */
@@ -24,6 +28,8 @@ public final class DrillReport {
     private final List<Term> terms;
     private final int writes;
     private final int lostWrites;
+    private final Map<String, String> skipped;
+    private final Optional<Health> health;
 
     private DrillReport(String cluster, Instant began, Instant ended, Builder builder) {
         this.cluster = cluster;
@@ -37,6 +43,8 @@ public final class DrillReport {
         this.problems = List.copyOf(builder.problems);
         this.writes = builder.writes;
         this.lostWrites = builder.lostWrites;
+        this.skipped = Collections.unmodifiableMap(new LinkedHashMap<>(builder.skipped));
+        this.health = builder.health;
     }
 
     /** Returns a report with the values that the consumer sets, also for tests of programs that use one. */
@@ -68,6 +76,16 @@ public final class DrillReport {
     /** What happened with each part, in order. */
     public List<DrillAct> acts() {
         return acts;
+    }
+
+    /** The parts that were not stopped, each with the reason. {@link #passed()} says nothing of them. */
+    public Map<String, String> skipped() {
+        return skipped;
+    }
+
+    /** The cluster's state when the drill ended, and how many failures it could take. */
+    public Optional<Health> health() {
+        return health;
     }
 
     /** What else is wrong: a sentence each, such as two hosts that held the VIP, or a finding after the drill. */
@@ -148,6 +166,8 @@ public final class DrillReport {
         private final List<String> problems = new ArrayList<>();
         private final List<Requests.Sent> requests = new ArrayList<>();
         private final List<ClusterStatus> leaders = new ArrayList<>();
+        private final Map<String, String> skipped = new LinkedHashMap<>();
+        private Optional<Health> health = Optional.empty();
         private int writes;
         private int lostWrites;
 
@@ -177,6 +197,18 @@ public final class DrillReport {
         public Builder writes(int confirmed, int lost) {
             writes = confirmed;
             lostWrites = lost;
+            return this;
+        }
+
+        /** Adds a part that was not stopped. */
+        public Builder skipped(String part, String reason) {
+            skipped.put(Shown.visible(part), Shown.visible(reason));
+            return this;
+        }
+
+        /** Sets the cluster's health at the end. */
+        public Builder health(Health atEnd) {
+            health = Optional.of(atEnd);
             return this;
         }
 

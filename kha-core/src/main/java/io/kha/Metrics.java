@@ -172,6 +172,7 @@ public final class Metrics {
                             it.host(),
                             "file",
                             it.file()));
+            health(report.flatMap(Report::health).orElse(status.health()));
             report.ifPresent(this::findings);
             plan.ifPresent(it -> {
                 add(
@@ -182,6 +183,15 @@ public final class Metrics {
                     add(MetricFamily.PLAN_LOSSES, it.destroys().size());
                 }
             });
+        }
+
+        private void health(Health health) {
+            if (health.state() != Health.State.UNKNOWN) {
+                add(MetricFamily.DOWN, health.state() == Health.State.DOWN);
+                add(MetricFamily.DEGRADED, health.state() == Health.State.DEGRADED);
+                add(MetricFamily.DIFFERS, health.differs() || plan.filter(it -> it.errors().isEmpty() && it.changes() > 0).isPresent());
+            }
+            health.failuresTolerated().ifPresent(it -> add(MetricFamily.FAILURES_TOLERATED, it));
         }
 
         private void findings(Report found) {

@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.model.CheckIds;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The result of {@link Kha#verify}. Immutable.
@@ -21,6 +22,14 @@ public record Report(List<String> checks, List<Finding> findings) {
     }
 
     /**
+     * The cluster's state, and how many failures it can take. Unlike {@link #healthy()}, this tells an outage from an edit that is not
+     * applied yet. Empty unless the report comes from a verification.
+     */
+    public Optional<Health> health() {
+        return CheckIds.verdict(checks).map(it -> it.live().with(it.hasFaults(findings), it.differences()));
+    }
+
+    /**
      * Returns this report if it is healthy.
      *
      * @throws RunFailedException if it is not healthy; the message lists the findings with their remedies
@@ -36,7 +45,8 @@ public record Report(List<String> checks, List<Finding> findings) {
     @Override
     public String toString() {
         var text = new StringBuilder((healthy() ? "healthy: " : "NOT healthy: ") + Plan.counted(checks.size(), "check")
-                + ", " + Plan.counted(findings.size(), "finding"));
+                + ", " + Plan.counted(findings.size(), "finding")
+                + health().map(it -> "; " + it).orElse(""));
         findings.forEach(f -> text.append("\n  ").append(shown(f)));
         var leaders = CheckIds.leaders(checks);
         return leaders.isEmpty()

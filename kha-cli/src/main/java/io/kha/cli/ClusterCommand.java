@@ -1,6 +1,8 @@
 package io.kha.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.kha.Cluster;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -146,10 +148,11 @@ abstract class ClusterCommand extends HostsCommand {
 
     /** Prints a report, and returns its exit code. */
     final int reported(Report report) {
-        result(
-                report,
-                () -> document(
-                        Map.of("healthy", report.healthy(), "checks", report.checks(), "findings", report.findings())));
+        var tree = new ObjectMapper()
+                .<ObjectNode>valueToTree(
+                        Map.of("healthy", report.healthy(), "checks", report.checks(), "findings", report.findings()));
+        report.health().ifPresent(health -> tree.putRawValue("health", new RawValue(health.toJson())));
+        result(report, tree::toPrettyString);
         return report.healthy() ? Main.DONE : Main.DIFFERS;
     }
 

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "verify",
-        description = "Checks that the cluster works as defined and is highly available.",
+        description = "Checks the cluster, and says how many failures it can take.",
         footer = {"%nExample:", "  kha verify --json"})
 final class Verify extends ClusterCommand {
     @Option(

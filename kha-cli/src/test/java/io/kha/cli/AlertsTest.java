@@ -78,11 +78,27 @@ class AlertsTest {
             var page = Files.readString(Path.of("../docs/guides/operate/metrics.md"));
             drifted.samples().forEach(it -> assertTrue(page.contains("`" + it.name() + "`"), it::name));
 
+            var upgraded = Definition.parse(CLUSTER.replace("1.36.2", "1.36.4"));
+            fires(Metrics.of(kha.status(upgraded)).with(kha.verify(upgraded)), now, "KhaDrift");
+            fires(
+                    Stream.of("kha_degraded", "kha_failures_tolerated", "kha_status_timestamp_seconds")
+                            .map(name -> Map.of("series", name + "{cluster='prod'}", "values", "1+0x70"))
+                            .toList(),
+                    "KhaClusterDegraded");
+
             fleet.crash(fleet.host("worker"));
             status = kha.status(cluster);
             var broken = Metrics.of(status).with(kha.verify(cluster)).with(kha.plan(cluster));
-            fires(broken, status.at(), "KhaHostUnreachable", "KhaClusterUnhealthy", "KhaPlanRefused");
+            fires(broken, status.at(), "KhaHostUnreachable", "KhaNoFailureTolerated", "KhaPlanRefused");
             assertFalse(broken.toString().contains("kha_plan_changes"), "a refused plan says nothing of drift");
+
+            var master = fleet.host("ip-10-0-0-11");
+            master.delete("/etc/kubernetes/manifests/kube-apiserver.yaml");
+            fleet.advance(Duration.ofMinutes(1));
+            fires(Metrics.of(kha.status(cluster)), now, "KhaHostUnreachable", "KhaClusterDown");
+            fleet.crash(master);
+            var blind = Metrics.of(kha.status(cluster)).with(kha.verify(cluster));
+            fires(blind, now, "KhaHostUnreachable", "KhaStateUnknown");
         }
     }
 

@@ -350,7 +350,9 @@ class MainTest {
                 Files.readString(folder.resolve("cluster.yaml")).replace("10.0.0.22]", "10.0.0.22, 10.0.0.20]"));
         kha(1, "apply ./plan.json --yes -f ./larger.yaml").says("plan again");
         assertEquals(0, kha(0, "apply --json").json().path("changes").asInt(-1));
-        assertTrue(kha(0, "verify --json").json().path("healthy").asBoolean());
+        var verified = kha(0, "verify --json").json();
+        assertTrue(verified.path("healthy").asBoolean());
+        assertEquals("HEALTHY", verified.at("/health/state").asText());
         assertTrue(
                 kha(0, "verify --deep --json").json().path("checks").toString().contains("deep/network"));
         assertEquals(5, kha(0, "status --json").json().path("hosts").size());

@@ -46,6 +46,9 @@ public final class DrillDocument {
                                 failover.after().map(DrillDocument::seconds).orElse(null));
             }
         }
+        var skipped = all.putObject("skipped");
+        report.skipped().forEach(skipped::put);
+        report.health().ifPresent(health -> StatusDocument.write(health, all.putObject("health")));
         var problems = all.putArray("problems");
         report.problems().forEach(problems::add);
         return all.toPrettyString();

@@ -49,6 +49,7 @@ public final class DrillPage {
         values.put("passed", report.passed());
         values.put("verdict", report.passed() ? "passed" : "not passed");
         values.put("facts", facts());
+        values.put("limits", DrillText.limits(report));
         values.put("problems", report.problems());
         values.put("height", y + TALL + 22);
         values.put("floor", Bar.TOP - 6);

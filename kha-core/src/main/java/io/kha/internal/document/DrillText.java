@@ -3,9 +3,13 @@ package io.kha.internal.document;
 import io.kha.Drill;
 import io.kha.DrillAct;
 import io.kha.DrillReport;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextTable;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** A drill and its report for people. */
 public final class DrillText {
@@ -20,6 +24,7 @@ public final class DrillText {
         }
         return "drill of " + drill.cluster().name() + ": " + drill.parts().size()
                 + " parts, one after the other, about " + (drill.parts().size() + 1) + " minutes\n" + table
+                + wrapped(skipped(drill.skipped()))
                 + TextTable.wrapped(
                         "Each part is put back before the next one is stopped. If kha ends early, every host puts back its own"
                                 + " parts within two minutes.")
@@ -29,6 +34,22 @@ public final class DrillText {
                 + TextTable.wrapped("Meanwhile kha uses the API at "
                         + drill.cluster().endpoint().hostPort()
                         + " and writes to the ConfigMap kube-system/kha-drill, which is removed at the end.");
+    }
+
+    /** What "passed" does not say: the failures that the cluster can take, and the parts that were not tried. */
+    static List<String> limits(DrillReport report) {
+        var now = report.health().map(health -> "The cluster now: " + health + ".");
+        return Lists.concat(now.stream().toList(), skipped(report.skipped()));
+    }
+
+    private static List<String> skipped(Map<String, String> parts) {
+        return parts.entrySet().stream()
+                .map(part -> "Skipped " + part.getKey() + ": " + part.getValue() + ".")
+                .toList();
+    }
+
+    private static String wrapped(List<String> sentences) {
+        return sentences.stream().map(TextTable::wrapped).collect(Collectors.joining());
     }
 
     private static String what(String part, Drill drill) {
@@ -49,7 +70,7 @@ public final class DrillText {
     public static String of(DrillReport report) {
         var text = new StringBuilder("drill of " + report.cluster() + ": " + (report.passed() ? "passed" : "NOT passed")
                 + ", " + report.acts().size() + " parts in "
-                + Duration.between(report.began(), report.ended()).toMinutes() + " min\n\n");
+                + Duration.between(report.began(), report.ended()).toMinutes() + " min\n" + wrapped(limits(report)) + "\n");
         var table = new TextTable().row("stopped", "on", "taken over by", "after", "API outage", "healthy again");
         for (var act : report.acts()) {
             add(act, table);

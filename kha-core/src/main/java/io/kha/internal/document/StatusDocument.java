@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.CertificateStatus;
 import io.kha.ClusterStatus;
 import io.kha.EtcdMemberStatus;
+import io.kha.Health;
 import io.kha.HostStatus;
 import io.kha.Leader;
 
@@ -24,6 +25,7 @@ public final class StatusDocument {
                 .put("at", status.at().toString());
         all.put("complete", status.complete())
                 .put("apiVersion", status.apiVersion().orElse(null));
+        write(status.health(), all.putObject("health"));
         var leaders = all.putObject("leaders");
         status.leaders().forEach(leader -> write(leader, leaders.putObject(leader.component())));
         var hosts = all.putArray("hosts");
@@ -41,6 +43,21 @@ public final class StatusDocument {
         }
         texts(all.putArray("unknown"), status.unknown());
         return all.toPrettyString() + "\n";
+    }
+
+    /** A cluster's health alone. */
+    public static String write(Health health) {
+        var json = JsonNodeFactory.instance.objectNode();
+        write(health, json);
+        return json.toString();
+    }
+
+    static void write(Health health, ObjectNode json) {
+        var failures = health.failuresTolerated();
+        json.put("state", health.state().name())
+                .put("failuresTolerated", failures.isPresent() ? Integer.valueOf(failures.getAsInt()) : null)
+                .put("reason", health.reason())
+                .put("differs", health.differs());
     }
 
     private static void texts(ArrayNode array, Iterable<String> texts) {

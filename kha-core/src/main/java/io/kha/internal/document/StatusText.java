@@ -3,6 +3,7 @@ package io.kha.internal.document;
 import io.kha.CertificateStatus;
 import io.kha.ClusterStatus;
 import io.kha.EtcdMemberStatus;
+import io.kha.Health;
 import io.kha.HostStatus;
 import io.kha.Leader;
 import io.kha.internal.util.Lists;
@@ -30,7 +31,7 @@ public final class StatusText {
 
     /** The whole text. */
     public static String of(ClusterStatus status) {
-        var text = new StringBuilder(summary(status)).append("\n\n").append(leaders(status.leaders()));
+        var text = new StringBuilder(head(status)).append("\n\n").append(leaders(status.leaders()));
         text.append('\n').append(hosts(status.hosts(), status.apiVersion()));
         Lists.grouped(status.otherNodes(), node -> node.leaving() ? "leaving" : "not in the definition")
                 .forEach((what, nodes) ->
@@ -61,6 +62,14 @@ public final class StatusText {
 
     private static String host(Leader leader) {
         return leader.known() && leader.hosts().isEmpty() ? "nobody" : leader.toString();
+    }
+
+    /** An outage comes first. Otherwise the summary does, which scripts may read. */
+    private static String head(ClusterStatus status) {
+        var health = TextTable.wrapped(status.health().toString()).strip();
+        return status.health().state() == Health.State.DOWN
+                ? health + "\n" + summary(status)
+                : summary(status) + "\n" + health;
     }
 
     private static String summary(ClusterStatus status) {

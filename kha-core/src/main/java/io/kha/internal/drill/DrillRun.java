@@ -7,6 +7,7 @@ import io.kha.Drill;
 import io.kha.DrillAct;
 import io.kha.DrillReport;
 import io.kha.Finding;
+import io.kha.Health;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Leader;
@@ -47,6 +48,7 @@ public final class DrillRun {
     private final List<ClusterStatus> leaders = new ArrayList<>();
     private List<String> holdersBefore = List.of();
     private boolean healthy = true;
+    private Optional<Health> health = Optional.empty();
 
     public DrillRun(DrillTarget target, Drill drill, Consumer<String> listener, Cancellation cancellation) {
         this.target = target;
@@ -78,7 +80,7 @@ public final class DrillRun {
 
     public DrillReport run() throws InterruptedException {
         target.lock();
-        requireHealthy(target);
+        health = requireHealthy(target).health();
         var cluster = drill.cluster();
         var began = target.now();
         var acts = new ArrayList<Consumer<DrillReport.Builder>>();
@@ -108,6 +110,9 @@ public final class DrillRun {
             users.sent().forEach(r -> report.request(r.at(), r.took(), r.answered()));
             report.writes(users.counter().confirmed(), users.counter().lost());
             problems.forEach(report::problem);
+            health.ifPresent(report::health);
+            drill.parts().stream().skip(acts.size()).forEach(part -> report.skipped(part, "the drill ended before it"));
+            drill.skipped().forEach(report::skipped);
         });
     }
 
@@ -132,7 +137,9 @@ public final class DrillRun {
         var recovery = part.equals(Drill.HOST) ? BOOT : RECOVERY;
         healthy = await(users, recovery, () -> {
                     leader(Leader.CONTROLLER_MANAGER); // for the time line, as all others
-                    return Optional.of(target.verifyAgain()).filter(Report::healthy);
+                    var report = target.verifyAgain();
+                    health = report.health();
+                    return Optional.of(report).filter(Report::healthy);
                 })
                 .isPresent();
         if (!healthy) {

@@ -13,6 +13,7 @@ import io.kha.Report;
 import io.kha.RunEvent;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.handover.Handover;
+import io.kha.internal.step.HealthPart;
 import io.kha.internal.step.Symptom;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -219,7 +220,7 @@ public final class Engine implements AutoCloseable {
             throws InterruptedException {
         var facts = begin(cluster);
         return new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
-                .verify(checks, parts.stream().filter(StatusPart::findsLeaders).toList(), explain);
+                .verify(checks, parts.stream().filter(HealthPart::is).toList(), explain);
     }
 
     /** The findings and the status of the same moment. */

@@ -7,6 +7,7 @@ import io.kha.Report;
 import io.kha.internal.document.StatusText;
 import io.kha.internal.model.CheckIds;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.model.Verdict;
 import io.kha.internal.step.Symptom;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -32,7 +34,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
     /**
      * Makes the checks.
      *
-     * @param parts the parts of a status that find leaders, which the report names
+     * @param parts the parts of a status that tell the leaders and the health
      * @param explain puts findings down to their causes
      */
     Report verify(List<Check> checks, List<StatusPart> parts, UnaryOperator<List<Symptom>> explain)
@@ -66,13 +68,14 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
             ask(check, fleet, findings);
         }
         status.readFurther(survey, fleet);
-        var leaders = StatusText.line(status.status(fleet, facts).leaders());
+        var live = status.status(fleet, facts);
+        var leaders = StatusText.line(live.leaders());
         var clean = findings.symptoms().stream()
                 .map(found -> new Symptom(facts.redactor().clean(found.finding()), found.sign()))
                 .toList();
-        return new Report(
-                new CheckIds(checks.stream().map(Check::id).toList(), leaders),
-                explain.apply(clean).stream().map(Symptom::finding).toList());
+        var shown = explain.apply(clean).stream().map(Symptom::finding).toList();
+        var verdict = Optional.of(Verdict.of(live, clean, shown));
+        return new Report(new CheckIds(checks.stream().map(Check::id).toList(), leaders, verdict), shown);
     }
 
     private Finding silent(Host host, String silence) throws InterruptedException {

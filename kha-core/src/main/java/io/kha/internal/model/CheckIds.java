@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import java.util.AbstractList;
 import java.util.List;
+import java.util.Optional;
 import java.util.RandomAccess;
 
 /**
@@ -11,16 +12,23 @@ import java.util.RandomAccess;
 public final class CheckIds extends AbstractList<String> implements RandomAccess {
     private final List<String> ids;
     private final String leaders;
+    private final Optional<Verdict> verdict;
 
     /** Creates a list of ids with a line about leaders. */
-    public CheckIds(List<String> ids, String leaders) {
+    public CheckIds(List<String> ids, String leaders, Optional<Verdict> verdict) {
         this.ids = List.copyOf(ids);
         this.leaders = leaders;
+        this.verdict = verdict;
     }
 
     /** The line about leaders; empty if the list has none. */
     public static String leaders(List<String> ids) {
         return ids instanceof CheckIds own ? own.leaders : "";
+    }
+
+    /** Empty unless the list is that of a verification. */
+    public static Optional<Verdict> verdict(List<String> ids) {
+        return ids instanceof CheckIds own ? own.verdict : Optional.empty();
     }
 
     @Override

@@ -29,13 +29,13 @@ public record DrillTarget(
         implements AutoCloseable {
     /** All findings of now. */
     public Report verify() throws InterruptedException {
-        return Verification.of(engine, cluster, inventory, checks, List.of());
+        return Verification.of(engine, cluster, inventory, checks, parts);
     }
 
     /** For a wait: without the check that lists all pods, whose ports a drill does not change. */
     public Report verifyAgain() throws InterruptedException {
         var light = checks.stream().filter(check -> !check.id().equals(ServedPorts.CHECK));
-        return Verification.of(engine, cluster, inventory, light.toList(), List.of());
+        return Verification.of(engine, cluster, inventory, light.toList(), parts);
     }
 
     /**

@@ -18,6 +18,7 @@ import io.kha.internal.recipe.endpoint.VipPart;
 import io.kha.internal.recipe.etcd.EtcdCheck;
 import io.kha.internal.recipe.etcd.EtcdPart;
 import io.kha.internal.recipe.etcd.EtcdServersCheck;
+import io.kha.internal.recipe.foreign.ExistingEtcdPart;
 import io.kha.internal.recipe.foreign.ExistingEtcdReached;
 import io.kha.internal.recipe.hardening.HardeningHolds;
 import io.kha.internal.recipe.host.HostFitCheck;
@@ -87,6 +88,8 @@ public final class StandardChecks {
                 new EtcdPart(),
                 new TimerPart(),
                 new VipPart(),
+                new MasterUnitsPart(),
+                new ExistingEtcdPart(),
                 new CertificatesPart(),
                 new UnfinishedPart());
     }

@@ -3,6 +3,7 @@ package io.kha.internal.step;
 import io.kha.Finding;
 import java.util.AbstractList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A finding with what a report has to know of it, so that nothing depends on its words.
@@ -35,8 +36,14 @@ public record Symptom(Finding finding, Sign sign, String cause) {
 
     /** Marks all findings of a check as {@link Sign#DIFFERS}. */
     public static List<Finding> differences(List<Finding> findings) {
-        return findings(
-                findings.stream().map(it -> new Symptom(it, Sign.DIFFERS)).toList());
+        return differences(findings, any -> true);
+    }
+
+    /** Marks some of them. */
+    public static List<Finding> differences(List<Finding> findings, Predicate<Finding> which) {
+        return findings(findings.stream()
+                .map(it -> new Symptom(it, which.test(it) ? Sign.DIFFERS : Sign.NONE))
+                .toList());
     }
 
     public static List<Symptom> in(List<Finding> findings) {

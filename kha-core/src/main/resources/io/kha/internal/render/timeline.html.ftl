@@ -24,7 +24,7 @@ table { border-collapse: collapse; width: 100% } th { text-align: left; font-wei
 </head>
 <body>
 <h1>${title}<#if verdict?has_content>: <b>${verdict}</b></#if></h1>
-<p class="facts">${facts}</p>
+<#list limits![] as limit><p>${limit}</p></#list><p class="facts">${facts}</p>
 <#if problems?has_content><ul><#list problems as problem><li>${problem}</li></#list></ul></#if>
 <#assign top = bands?has_content?then(0, floor - 6)>
 <svg class="time" viewBox="0 ${top} 1000 ${height - top}" role="img" aria-label="Time line">

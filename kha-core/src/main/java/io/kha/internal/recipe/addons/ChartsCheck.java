@@ -11,12 +11,14 @@ import io.kha.internal.step.LiveObjects;
 import io.kha.internal.step.ObjectChanges;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
+import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
 /** {@code addons/charts}: each chart's release is as defined, and its workloads have their pods. */
@@ -34,12 +36,14 @@ public final class ChartsCheck extends NamedCheck {
     public List<Finding> findings(Fleet fleet) {
         askTogether(PlannedFleet.advisory(fleet));
         var findings = new ArrayList<Finding>();
+        var differences = new HashSet<Finding>();
         for (var chart : Charts.of(fleet.cluster())) {
             var about = "the chart " + chart.name() + ": ";
             var last = Revision.last(Revision.of(chart, fleet)).filter(revision -> revision.is("deployed"));
             boolean whole =
                     last.isPresent() && ChartReady.missing(last.get(), fleet).isEmpty();
             var remedy = "plan and apply the definition";
+            int before = findings.size();
             if (!UnreadSecrets.in(chart)) {
                 ChartState.difference(chart, fleet, false)
                         .map(what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy))
@@ -50,6 +54,7 @@ public final class ChartsCheck extends NamedCheck {
                                 "",
                                 about + Shown.plain(what),
                                 remedy + ", or put the change into the chart's values")));
+                differences.addAll(findings.subList(before, findings.size()));
                 untold(chart, fleet)
                         .forEach(what -> findings.add(warning("", about + what, ObjectChanges.UNTOLD_REMEDY)));
             } else if (whole) { // a difference could show the secret, which kha cannot mask
@@ -57,6 +62,7 @@ public final class ChartsCheck extends NamedCheck {
                         warning("", about + "it is not compared with the definition", "provide its secret values"));
             } else {
                 findings.add(error("", about + "it is not deployed, or lacks objects", remedy));
+                differences.add(findings.get(before));
             }
             if (!ChartReady.nodesTakePods(fleet)) {
                 continue; // other checks tell why
@@ -69,7 +75,7 @@ public final class ChartsCheck extends NamedCheck {
                 findings.add(chart.waits() && !excused ? error("", text, look) : warning("", text, look));
             }
         }
-        return findings;
+        return Symptom.differences(findings, differences::contains);
     }
 
     /** Each chart's objects and kinds take three rounds of reads, which all of them share. */

@@ -5,6 +5,7 @@ import static io.kha.internal.recipe.backup.TimerFiles.TIMER;
 
 import io.kha.Cluster;
 import io.kha.Finding;
+import io.kha.SnapshotTimer;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.SnapshotUnits;
@@ -42,6 +43,7 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
         return List.of(
                 Read.file(Notes.ETCD_FORMED),
                 TimerFiles.FOLDERS,
+                Read.text(TimerFiles.UNITS + TIMER),
                 new Read.Unit(TIMER),
                 new Read.Unit(SERVICE),
                 SAID,
@@ -59,8 +61,11 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
 
     /** Asks what the timer's program has printed on the host. */
     private static Sign sign(Seen seen, Fleet fleet) {
-        return runs(seen, fleet.cluster())
-                        && seen.unit(SERVICE).active().equals("failed")
+        var every = fleet.cluster().maintenance().snapshots().map(SnapshotTimer::every);
+        if (!runs(seen, fleet.cluster()) || !every.equals(SnapshotUnits.interval(seen.text(TimerFiles.UNITS + TIMER)))) {
+            return Sign.DIFFERS;
+        }
+        return seen.unit(SERVICE).active().equals("failed")
                         && seen.get(SAID).out().contains(" has no quorum")
                 ? Sign.NEEDS_QUORUM
                 : Sign.NONE;

@@ -90,7 +90,7 @@ public record UnitHealth(UnitProgram program, Host host, Cluster cluster, Option
         return port.equals("0") ? Optional.empty() : Optional.of(scheme + "://" + Ip.bracketed(reached) + ":" + port);
     }
 
-    Read.Command read() {
+    public Read.Command read() {
         var path = program == UnitProgram.APISERVER
                 ? Release.of(cluster).previous().readiness()
                 : "/healthz";

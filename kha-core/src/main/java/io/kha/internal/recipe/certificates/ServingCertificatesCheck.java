@@ -5,11 +5,13 @@ import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
 /** Checks that each kubelet of kubeadm has the right serving certificate and is set to use it, and that the apiservers check it. */
@@ -28,6 +30,7 @@ public final class ServingCertificatesCheck extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         var findings = new ArrayList<Finding>();
+        var faults = new HashSet<Finding>();
         for (var node : fleet.answering(ServingCertificate.nodes(fleet.cluster()))) {
             var seen = fleet.seen(node);
             if (!Roles.isNode(seen)) {
@@ -40,10 +43,14 @@ public final class ServingCertificatesCheck extends NamedCheck {
                         REMEDY));
             } else {
                 ServingCertificate.reasonToRenew(seen, fleet, Duration.ZERO)
-                        .ifPresent(reason -> findings.add(error(
+                        .map(reason -> error(
                                 node.name(),
                                 "the kubelet cannot serve with " + KubeletServing.FILE + ": " + reason,
-                                REMEDY)));
+                                REMEDY))
+                        .ifPresent(fault -> {
+                            faults.add(fault);
+                            findings.add(fault);
+                        });
             }
             if (seen.get(ServingCertificate.UNREAD.read()).exists()) {
                 findings.add(warning(
@@ -59,6 +66,6 @@ public final class ServingCertificatesCheck extends NamedCheck {
                         REMEDY));
             }
         }
-        return findings;
+        return Symptom.differences(findings, it -> !faults.contains(it));
     }
 }

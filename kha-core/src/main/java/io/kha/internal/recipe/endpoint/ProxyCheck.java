@@ -9,11 +9,13 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 
 /** Checks that the proxy of every node runs, and that it knows the definition's masters and no others. */
@@ -37,6 +39,7 @@ public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
         var cluster = fleet.cluster();
         var masters = cluster.masters().stream().map(Host::address).sorted().toList();
         var findings = new ArrayList<Finding>();
+        var outdated = new HashSet<String>();
         for (var node : fleet.answering(nodes(cluster))) {
             var seen = fleet.seen(node);
             var known = NginxConfig.masters(seen.text(NginxConfig.ALL));
@@ -46,12 +49,13 @@ public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
                         "the node's proxy for the API does not run",
                         "apply a plan, or read the log of kha-nginx on the host"));
             } else if (!known.equals(masters)) {
+                outdated.add(node.name());
                 findings.add(error(
                         node.name(),
                         "the node's proxy knows the masters " + known + ", but the definition has " + masters,
                         "apply a plan"));
             }
         }
-        return findings;
+        return Symptom.differences(findings, it -> outdated.contains(it.host()));
     }
 }

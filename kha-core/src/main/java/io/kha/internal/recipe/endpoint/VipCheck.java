@@ -12,6 +12,7 @@ import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
+import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,10 +28,19 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
-                NginxRuns.states(Balancer.of(scope.cluster()).orElseThrow()),
-                KeepalivedRuns.states(),
+                services(scope.cluster()),
                 VipTaken.reads(scope),
                 List.of(ADDRESSES));
+    }
+
+    /** The reads for {@link #canHold}. */
+    public static List<Read<?>> services(Cluster cluster) {
+        return Lists.concat(NginxRuns.states(Balancer.of(cluster).orElseThrow()), KeepalivedRuns.states());
+    }
+
+    /** Whether a master could serve at the VIP. */
+    public static boolean canHold(Seen seen, Cluster cluster) {
+        return KeepalivedRuns.runs(seen) && NginxRuns.runs(seen, Balancer.of(cluster).orElseThrow());
     }
 
     /** Whether the output of {@link HostAddresses#READ} contains an address. */

@@ -68,6 +68,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         }
         var findings = new ArrayList<Finding>();
         var dataless = new ArrayList<Finding>();
+        var leaving = new HashSet<Finding>();
         boolean otherData = false;
         Set<String> leaders = new HashSet<>();
         int healthy = 0;
@@ -91,6 +92,9 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                         host.name(),
                         "etcd has members that are not in the definition but count for the quorum: " + unknown.values(),
                         member.membership(seen).wayOut(fleet.cluster(), EtcdInstructions.strangers(fleet.cluster()))));
+                if (member.membership(seen).forgotten(fleet.cluster()).isEmpty()) {
+                    leaving.add(findings.get(findings.size() - 1));
+                }
             }
             var health = seen.get(member.healthRead());
             var status = EtcdStatus.of(seen.get(member.statusRead()));
@@ -124,6 +128,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         }
         findings.addAll(alarms.findings(ID));
         var symptoms = new ArrayList<>(Symptom.in(findings));
+        symptoms.replaceAll(it -> leaving.contains(it.finding()) ? new Symptom(it.finding(), Sign.DIFFERS) : it);
         if (healthy > 0 || !otherData) {
             var members = fleet.cluster().etcdMembers();
             var silent = Repairs.away(members, fleet);
@@ -131,7 +136,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
             var host = healthy > 0 && !silent.isEmpty() && healthy + silent.size() == members.size()
                     ? silent.get(0).name()
                     : "";
-            var sign = healthy == 0 ? Sign.NO_QUORUM : Sign.NONE;
+            var pending = !leaving.isEmpty() || awaitsMembers(fleet) ? Sign.DIFFERS : Sign.NONE;
+            var sign = healthy == 0 ? Sign.NO_QUORUM : pending;
             var lost = healthy == 0 && !(unhealthy.isEmpty() && dataless.isEmpty());
             margin(healthy, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))
                     .map(found ->
@@ -168,6 +174,14 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 ? "apply a plan to start stopped members, or read the members' logs on the hosts; "
                 : "";
         return error("", what.toString(), start + margin.remedy());
+    }
+
+    /** Whether the definition has members that have yet to join. They do not count for the real quorum. */
+    private static boolean awaitsMembers(Fleet fleet) {
+        var members = fleet.cluster().etcdMembers();
+        return EtcdMember.healthyAmong(members, fleet).stream()
+                .map(host -> EtcdMember.of(host, fleet).membership(fleet.seen(host)))
+                .anyMatch(list -> members.stream().anyMatch(host -> !list.mayHave(host, fleet.cluster())));
     }
 
     private static boolean isBare(Fleet fleet) {

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public final class EtcdServersCheck extends NamedCheck implements NeedsControlPl
                         "apply a plan, which tells one apiserver after the other"));
             }
         }
-        return findings;
+        return Symptom.differences(findings);
     }
 
     /** The members that a master's apiserver uses; none if the master has no apiserver. */

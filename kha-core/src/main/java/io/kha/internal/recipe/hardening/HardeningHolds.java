@@ -11,6 +11,7 @@ import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -58,7 +59,7 @@ public final class HardeningHolds extends NamedCheck {
                             path + " does not belong to " + NeededOps.ROOT + " (CIS 1.1.19)",
                             "run `chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER + "` on the host")));
         }
-        return findings;
+        return Symptom.differences(findings);
     }
 
     private static List<String> files(Seen seen, Cluster cluster) {

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
             }
         }
         asked(fleet).forEach(host -> fields(host, fleet, findings));
-        return findings;
+        return Symptom.differences(findings, it -> it.severity() == Finding.Severity.ERROR);
     }
 
     private void fields(Host host, Fleet fleet, List<Finding> findings) {

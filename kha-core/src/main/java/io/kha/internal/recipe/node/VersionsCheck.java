@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -68,12 +69,12 @@ public final class VersionsCheck extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         var wanted = fleet.cluster().kubernetes();
-        return running(fleet).entrySet().stream()
+        return Symptom.differences(running(fleet).entrySet().stream()
                 .filter(has -> !has.getValue().equals(wanted))
                 .map(has -> error(
                         has.getKey().name(),
                         "the control plane has Kubernetes " + has.getValue() + ", but the definition has " + wanted,
                         remedy(fleet)))
-                .toList();
+                .toList());
     }
 }

@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -25,11 +26,11 @@ public final class ContainerdHolds extends NamedCheck {
 
     @Override
     public List<Finding> findings(Fleet fleet) {
-        return fleet.answering(hosts(fleet.cluster())).stream()
+        return Symptom.differences(fleet.answering(hosts(fleet.cluster())).stream()
                 .filter(host -> ContainerdSet.mayBeTakenBack(fleet.seen(host), fleet))
                 .flatMap(host -> fault(fleet.seen(host), fleet).stream()
                         .map(what -> error(host.name(), what, "apply the cluster")))
-                .toList();
+                .toList());
     }
 
     private static Optional<String> fault(Seen seen, Fleet fleet) {

@@ -13,6 +13,7 @@ import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -85,7 +86,7 @@ public final class DefinedFilesCheck extends NamedCheck {
                                 "apply the cluster")));
             }
         }
-        return findings;
+        return Symptom.differences(findings);
     }
 
     private static boolean hasItsFiles(Component program, Seen seen, Cluster cluster) {

@@ -6,6 +6,7 @@ import io.kha.OperatingSystem;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -68,6 +69,6 @@ public final class SystemHolds extends NamedCheck {
                 }
             }
         }
-        return findings;
+        return Symptom.differences(findings);
     }
 }

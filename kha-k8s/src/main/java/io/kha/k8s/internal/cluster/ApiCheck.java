@@ -116,7 +116,11 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
         }
 
         void warning(String host, String what, String remedy) {
-            all.add(new Symptom(new Finding(Severity.WARNING, check, host, what, remedy), Sign.NONE));
+            warning(Sign.NONE, host, what, remedy);
+        }
+
+        void warning(Sign sign, String host, String what, String remedy) {
+            all.add(new Symptom(new Finding(Severity.WARNING, check, host, what, remedy), sign));
         }
     }
 

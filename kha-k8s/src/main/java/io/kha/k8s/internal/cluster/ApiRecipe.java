@@ -177,6 +177,6 @@ public final class ApiRecipe {
 
     /** What a status reads from the API. */
     public static List<StatusPart> statusParts() {
-        return List.of(new NodesPart(), new ApiserversPart(), new LeadersPart());
+        return List.of(new NodesPart(), new ApiserversPart(), new ControlPlanePart(), new LeadersPart());
     }
 }

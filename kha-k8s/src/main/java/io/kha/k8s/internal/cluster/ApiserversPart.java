@@ -8,7 +8,7 @@ import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads whether each master's own apiserver is ready, and its version. */
+/** Reads the version of each master's own apiserver. */
 final class ApiserversPart extends ApiPart {
     private static final String VERSION = "/version";
 
@@ -16,7 +16,6 @@ final class ApiserversPart extends ApiPart {
     List<String> paths(Cluster cluster) {
         var urls = new ArrayList<String>();
         for (var master : cluster.masters()) {
-            urls.add(EndpointAnswers.own(master, cluster));
             urls.add(EndpointAnswers.server(master, cluster) + VERSION);
         }
         return urls;
@@ -27,8 +26,6 @@ final class ApiserversPart extends ApiPart {
         for (var master : fleet.cluster().masters()) {
             var version = api.api(EndpointAnswers.server(master, fleet.cluster()) + VERSION);
             status.host(master.name())
-                    .apiserver(api.api(EndpointAnswers.own(master, fleet.cluster()))
-                            .found())
                     .apiserverVersion(
                             version.found() ? Doc.parse(version.body()).text("gitVersion") : "");
         }

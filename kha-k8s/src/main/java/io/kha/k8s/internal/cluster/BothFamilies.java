@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -22,6 +23,7 @@ final class BothFamilies extends ApiCheck {
                     && !addresses.isEmpty()
                     && !addresses.contains(second)) {
                 findings.error(
+                        Sign.DIFFERS,
                         host.name(),
                         "the node lacks its second address " + second + "; it has " + String.join(", ", addresses),
                         "apply the cluster; if the plan has no changes, start the kubelet with --node-ip="

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 
@@ -33,6 +34,7 @@ final class CloudNodes extends ApiCheck {
                                 + " its log says why it does not find the machine");
             } else if (!has.equals(wanted)) {
                 findings.error(
+                        Sign.DIFFERS,
                         host.name(),
                         "the node has " + (has.isEmpty() ? "no provider id" : "the provider id " + has)
                                 + ", but the definition has " + wanted,

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
@@ -51,6 +52,7 @@ final class DnsAsDefined extends ApiCheck {
         changes.obstacles().forEach(problem -> findings.warning("", problem.what(), problem.remedy()));
         if (changes.obstacles().isEmpty() && !changes.differences().isEmpty()) {
             findings.warning(
+                    Sign.DIFFERS,
                     "", "the DNS is not as defined: " + String.join("; ", changes.differences()), "apply the cluster");
         }
     }

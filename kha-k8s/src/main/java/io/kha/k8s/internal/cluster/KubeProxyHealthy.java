@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
@@ -27,6 +28,7 @@ final class KubeProxyHealthy extends ApiCheck {
         if (!cluster.serviceProxy().isKubeProxy()) { // dns/lookup tries a Service
             daemonSet.ifPresent(
                     found -> findings.error(
+                            Sign.DIFFERS,
                             "",
                             "the cluster runs kube-proxy, but the definition has none",
                             "plan the cluster: the plan deletes a kube-proxy that has come back, or says how to switch a cluster that has always had one"));

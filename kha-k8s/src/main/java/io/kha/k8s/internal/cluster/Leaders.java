@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -79,7 +80,11 @@ final class Leaders extends ApiCheck {
             if (standby < (possible.size() > 1 ? 2 : 1)
                     && !units
                     && cluster.masters().size() > 1) {
+                var joined = cluster.masters().stream()
+                        .filter(m -> pods.named("kube-apiserver-" + m.name()).isPresent())
+                        .count();
                 findings.error(
+                        joined > 1 ? Sign.NONE : Sign.DIFFERS,
                         "",
                         component + " has no other process that could take over",
                         "start its pods on the other masters");

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.ObjectChanges;
 import io.kha.internal.step.RepairWaits;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.k8s.internal.json.Doc;
@@ -52,7 +53,7 @@ final class ManifestsServe extends ApiCheck {
         for (var addon : AllAddons.manifests(fleet.cluster())) {
             var name = "the add-on " + addon.name();
             if (objects.refusal(addon.name()).orElse(null) instanceof Decision.Refused refused) {
-                findings.error("", name + " cannot be checked: " + refused.what(), refused.remedy());
+                findings.error(Sign.DIFFERS, "", name + " cannot be checked: " + refused.what(), refused.remedy());
             } else {
                 find(name, addon.waits(), objects.of(addon.name()), api, fleet, findings);
             }
@@ -62,6 +63,7 @@ final class ManifestsServe extends ApiCheck {
             var own = ObjectChanges.byHand(all, api);
             if (!own.isEmpty()) {
                 findings.warning(
+                        Sign.DIFFERS,
                         "",
                         name + " is not as defined: " + ManifestsDrift.words(own),
                         "apply the cluster, or put the change into the manifest");
@@ -80,9 +82,9 @@ final class ManifestsServe extends ApiCheck {
                             .map(each -> each.name() + " " + changes.state(each))
                             .toList());
             if (due.stream().anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {
-                findings.error("", what, "apply the cluster");
+                findings.error(Sign.DIFFERS, "", what, "apply the cluster");
             } else {
-                findings.warning("", what, "apply the cluster");
+                findings.warning(Sign.DIFFERS, "", what, "apply the cluster");
             }
         }
         if (!ManifestsReady.canWait(api, fleet)) {
@@ -97,7 +99,8 @@ final class ManifestsServe extends ApiCheck {
             if (what.isPresent() && ManifestsReady.isExcused(item, items, api, fleet)) {
                 findings.warning("", what.get() + RepairWaits.EXCUSE, remedy);
             } else if (what.isPresent() && awaited) {
-                findings.error("", what.get(), remedy);
+                boolean exists = Doc.object(api, item.in(api).path()).isPresent();
+                findings.error(exists ? Sign.NONE : Sign.DIFFERS, "", what.get(), remedy);
             } else if (what.isPresent()) {
                 findings.warning("", what.get(), remedy);
             }

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -29,6 +30,7 @@ final class NodesAsDefined extends ApiCheck {
             var master = cluster.masters().contains(host);
             if (hasOtherAddress(node, host, cluster)) {
                 findings.error(
+                        Sign.DIFFERS,
                         host.name(),
                         "the node has the address " + String.join(", ", addresses(node)) + ", but the definition has "
                                 + host.address(),

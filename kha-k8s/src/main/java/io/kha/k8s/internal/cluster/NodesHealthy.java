@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
@@ -46,6 +47,7 @@ final class NodesHealthy extends ApiCheck {
                         && !(node.text("spec", "unschedulable").equals("true")
                                 && repair(node).equals(NodeRoles.DRAINED))) {
                     findings.warning(
+                            Sign.DIFFERS,
                             "",
                             host + " is out for repair, but has not been drained",
                             "apply the cluster before you switch the host off");
@@ -74,7 +76,7 @@ final class NodesHealthy extends ApiCheck {
             }
             var version = node.text("status", "nodeInfo", "kubeletVersion");
             if (!KubeletSkew.isAsDefined(version, host, cluster)) {
-                findings.error(host.name(), NodesReady.otherVersion(version, cluster), NodesReady.KEEP);
+                findings.error(Sign.DIFFERS, host.name(), NodesReady.otherVersion(version, cluster), NodesReady.KEEP);
             }
             if (node.text("spec", "unschedulable").equals("true")) {
                 findings.warning(
@@ -98,6 +100,7 @@ final class NodesHealthy extends ApiCheck {
         for (var host : cluster.leaving()) {
             if (others.remove(host.name())) {
                 findings.warning(
+                        Sign.DIFFERS,
                         "",
                         host + " is leaving, but is still a node or has come back",
                         "apply a plan, which takes it out and resets it");

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
+import io.kha.internal.step.HealthPart;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -13,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads the nodes. A node belongs to the host with its name, or else to the host with its address. */
-public final class NodesPart extends ApiPart {
+public final class NodesPart extends ApiPart implements HealthPart {
 
     @Override
     List<String> paths(Cluster cluster) {

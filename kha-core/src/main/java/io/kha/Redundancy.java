@@ -1,0 +1,178 @@
+package io.kha;
+
+import io.kha.Health.State;
+import io.kha.internal.model.Verdict;
+import io.kha.internal.nodes.KubeletSkew;
+import io.kha.internal.step.HealthPart;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The one place that computes {@link Health} from what runs. Hosts that have yet to join count for nothing. */
+final class Redundancy {
+    /** The instances of a component. Those that neither work nor have failed are unknown. */
+    private record Group(String noun, int all, int working, int failed, int needed) {
+        static Group of(String noun, List<Optional<Boolean>> instances, int needed) {
+            int working = Collections.frequency(instances, Optional.of(true));
+            int failed = Collections.frequency(instances, Optional.of(false));
+            return new Group(noun, instances.size(), working, failed, needed);
+        }
+
+        int leastSpare() {
+            return working - needed;
+        }
+
+        int mostSpare() {
+            return all - failed - needed;
+        }
+
+        String words() {
+            if (working == all) {
+                return "it has " + Plan.counted(all, noun) + (all == 2 && needed == 2 ? " and needs both" : "");
+            }
+            return working + " of " + all + " " + noun + (working + failed < all ? "s are known to work" : "s work");
+        }
+    }
+
+    private final Cluster cluster;
+    private final ClusterStatus status;
+    private final Map<String, Map<String, Boolean>> instances;
+    private final Set<String> unjoined;
+
+    Redundancy(Cluster cluster, ClusterStatus status, Map<String, Map<String, Boolean>> instances) {
+        this.cluster = cluster;
+        this.status = status;
+        this.instances = instances;
+        this.unjoined = Verdict.unjoined(status);
+    }
+
+    Health health() {
+        var etcd = etcd();
+        var apiservers = onMasters(HealthPart.APISERVER, "apiserver");
+        var endpoint = told(HealthPart.ENDPOINT);
+        if (apiservers.working() == 0 && !endpoint.containsValue(true)) {
+            return withoutApi(etcd, apiservers);
+        }
+        if (endpoint.containsValue(false)) {
+            return down("the endpoint " + cluster.endpoint().hostPort() + " does not answer");
+        }
+        var groups = new ArrayList<>(List.of(etcd, apiservers));
+        groups.add(onMasters(Leader.CONTROLLER_MANAGER, "controller manager"));
+        groups.add(onMasters(Leader.SCHEDULER, "scheduler"));
+        var address = cluster.endpoint().address();
+        if (cluster.endpoint().vip().isPresent()) {
+            groups.add(onMasters(Leader.VIP, "load balancer"));
+        } else if (cluster.masters().stream().anyMatch(master -> master.address().equals(address))) {
+            groups.add(new Group("master as its endpoint", 1, 1, 0, 1));
+        }
+        groups.sort(Comparator.comparingInt(Group::leastSpare));
+        int least = Math.max(0, groups.get(0).leastSpare());
+        boolean known = groups.stream().anyMatch(group -> group.mostSpare() <= least);
+        var trouble = groups.stream()
+                .filter(group -> group.failed() > 0 || (group.equals(etcd) && etcd.all() == 2))
+                .map(Group::words)
+                .findFirst()
+                .or(this::otherTrouble);
+        if (trouble.isEmpty() && status.hosts().stream().allMatch(host -> host.ready().isEmpty())) {
+            return unknown();
+        }
+        var limit = Optional.of(groups.get(0).words()).filter(any -> least == 0 || !known);
+        return new Health(
+                trouble.isPresent() ? State.DEGRADED : State.HEALTHY,
+                known ? OptionalInt.of(least) : OptionalInt.empty(),
+                Stream.concat(limit.stream(), trouble.stream()).distinct().collect(Collectors.joining("; ")),
+                differs());
+    }
+
+    /** Silence alone proves nothing, because the fault may be in kha's own network. */
+    private Health withoutApi(Group etcd, Group apiservers) {
+        var leader = status.leader(Leader.ETCD);
+        boolean witnessed = told(Leader.ETCD).containsValue(false)
+                || status.etcd().stream().anyMatch(member -> !member.healthy().orElse(true))
+                || (leader.known() && leader.hosts().isEmpty());
+        if (witnessed && etcd.working() == 0 && etcd.mostSpare() < 0) {
+            return down("etcd has no quorum");
+        }
+        if (told(HealthPart.APISERVER).containsValue(false) && apiservers.mostSpare() < 0) {
+            return down("no apiserver is ready");
+        }
+        return unknown();
+    }
+
+    private Health unknown() {
+        return new Health(State.UNKNOWN, OptionalInt.empty(), "kha could not ask the API", differs());
+    }
+
+    private Health down(String reason) {
+        return new Health(State.DOWN, OptionalInt.of(0), reason, differs());
+    }
+
+    private Map<String, Boolean> told(String component) {
+        return instances.getOrDefault(component, Map.of());
+    }
+
+    /** The voters of etcd's own list; without that list, the members of the definition. */
+    private Group etcd() {
+        boolean listed = status.etcd().stream().anyMatch(member -> member.learner().isPresent());
+        var voters = new ArrayList<Optional<Boolean>>();
+        for (var member : status.etcd()) {
+            if (!member.learner().orElse(listed)) {
+                voters.add(isGone(member.name()) ? Optional.of(false) : member.healthy());
+            }
+        }
+        for (var url : cluster.etcd().existing().map(it -> it.endpoints()).orElse(List.of())) {
+            voters.add(Optional.ofNullable(told(Leader.ETCD).get(url)));
+        }
+        return Group.of("etcd member", voters, voters.size() / 2 + 1);
+    }
+
+    private Group onMasters(String component, String noun) {
+        var told = told(component);
+        var all = cluster.masters().stream()
+                .map(Host::name)
+                .filter(name -> !unjoined.contains(name))
+                .map(name -> isGone(name) ? Optional.of(false) : Optional.ofNullable(told.get(name)));
+        return Group.of(noun, all.toList(), 1);
+    }
+
+    /** A master whose apiserver answers lacks only SSH. kha does not connect to other nodes, so their Node has to tell. */
+    private boolean isGone(String name) {
+        var silent = status.hosts().stream()
+                .filter(host -> host.outForRepair() || !(host.reachable() || host.apiserver().orElse(false)));
+        var others = status.otherNodes().stream().filter(node -> !node.ready().orElse(true));
+        return Stream.concat(silent, others).anyMatch(host -> host.name().equals(name));
+    }
+
+    private Optional<String> otherTrouble() {
+        var alarms = status.etcd().stream()
+                .flatMap(member -> member.alarms().stream())
+                .map(alarm -> "etcd has the alarm " + alarm);
+        var leaders = status.leaders().stream()
+                .filter(leader -> leader.known() && leader.host().isEmpty())
+                .map(leader -> leader.component() + " has " + leader.hosts().size() + " leaders");
+        var nodes = status.hosts().stream()
+                .filter(host -> host.node().isPresent() && !host.outForRepair())
+                .filter(host -> !host.ready().orElse(true))
+                .toList();
+        return Stream.concat(alarms, leaders).findFirst().or(() -> nodes.stream()
+                .findFirst()
+                .map(first -> (nodes.size() == 1 ? first.name() + " is" : nodes.size() + " nodes are") + " not Ready"));
+    }
+
+    private boolean differs() {
+        var kubelets = new HashMap<String, String>();
+        status.hosts().forEach(host -> host.kubelet().ifPresent(version -> kubelets.put(host.name(), version)));
+        return !unjoined.isEmpty()
+                || status.otherNodes().stream().anyMatch(HostStatus::leaving)
+                || cluster.hosts().stream().anyMatch(host -> Stream.ofNullable(kubelets.get(host.name()))
+                        .anyMatch(version -> !KubeletSkew.isAsDefined(version, host, cluster)));
+    }
+}

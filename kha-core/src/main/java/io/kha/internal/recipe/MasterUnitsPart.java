@@ -1,0 +1,91 @@
+package io.kha.internal.recipe;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.Leader;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.binaries.UnitHealth;
+import io.kha.internal.recipe.endpoint.VipCheck;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
+import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.AsksFurther;
+import io.kha.internal.step.HealthPart;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads on the masters what the API does not tell: load balancers, controllers that are units, and the apiservers of a silent API. */
+final class MasterUnitsPart implements HealthPart, AsksFurther {
+    @Override
+    public List<Host> hosts(Cluster cluster) {
+        return cluster.masters();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(List.of(Roles.KUBELET));
+        units(scope.host(), scope.cluster()).values().forEach(unit -> reads.add(unit.read()));
+        if (scope.cluster().endpoint().vip().isPresent()) {
+            reads.addAll(VipCheck.services(scope.cluster()));
+        }
+        return reads;
+    }
+
+    private static Map<String, UnitHealth> units(Host master, Cluster cluster) {
+        var units = new LinkedHashMap<String, UnitHealth>();
+        if (cluster.binaries().isPresent()) {
+            units.put(Leader.CONTROLLER_MANAGER, new UnitHealth(UnitProgram.CONTROLLER_MANAGER, master, cluster));
+            units.put(Leader.SCHEDULER, new UnitHealth(UnitProgram.SCHEDULER, master, cluster));
+        }
+        return units;
+    }
+
+    /** An API that kha cannot reach may still serve, for example where sshd forbids tunnels. */
+    @Override
+    public Map<Host, List<Read<?>>> furtherReads(Fleet fleet) {
+        var reads = new LinkedHashMap<Host, List<Read<?>>>();
+        fleet.answering(fleet.cluster().masters()).stream()
+                .filter(master -> isAsked(fleet.seen(master), fleet))
+                .forEach(master -> reads.put(master, List.of(readiness(master, fleet.cluster()))));
+        return reads;
+    }
+
+    private static boolean isAsked(Seen master, Fleet fleet) {
+        return !fleet.answers(Fleet.API) && master.get(Roles.KUBELET).exists();
+    }
+
+    private static Read.Command readiness(Host master, Cluster cluster) {
+        var path = Release.of(cluster).previous().readiness();
+        var argv = Apiservers.get(Kubeconfig.ADMIN, Names.apiserver(master, cluster), path);
+        return Read.passing(argv.toArray(String[]::new));
+    }
+
+    @Override
+    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+        var cluster = fleet.cluster();
+        var name = seen.host().name();
+        units(seen.host(), cluster).forEach((component, unit) -> status.instance(component, name, unit.isWell(seen)));
+        if (cluster.endpoint().vip().isPresent()) {
+            status.instance(Leader.VIP, name, VipCheck.canHold(seen, cluster));
+        }
+        if (isAsked(seen, fleet)) {
+            var answer = seen.get(readiness(seen.host(), cluster));
+            // Without kubectl or a login that works, the answer says nothing of the apiserver.
+            if (answer.exit() != CommandAnswer.NO_PROGRAM
+                    && Stream.of("must be logged in", Kubeconfig.ADMIN).noneMatch(answer.err()::contains)) {
+                status.instance(APISERVER, name, answer.ok());
+            }
+        }
+    }
+}

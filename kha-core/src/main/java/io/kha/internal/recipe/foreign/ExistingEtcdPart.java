@@ -1,0 +1,36 @@
+package io.kha.internal.recipe.foreign;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Host;
+import io.kha.Leader;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.step.HealthPart;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Reads which members of an existing etcd answer the masters. */
+public final class ExistingEtcdPart implements HealthPart {
+    @Override
+    public List<Host> hosts(Cluster cluster) {
+        return Where.existingEtcd(Cluster::masters).apply(cluster);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return List.of(EtcdAnswers.read(scope.cluster()));
+    }
+
+    @Override
+    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+        if (seen.get(EtcdAnswers.read(fleet.cluster())).exit() != CommandAnswer.NO_PROGRAM) {
+            var answers = EtcdAnswers.of(seen, fleet.cluster());
+            answers.data().keySet().forEach(url -> status.instance(Leader.ETCD, url, true));
+            answers.silent().keySet().forEach(url -> status.instance(Leader.ETCD, url, false));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.kha.k8s.internal.cluster;
+
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Leader;
+import io.kha.internal.step.HealthPart;
+import io.kha.internal.util.Lists;
+import io.kha.k8s.internal.json.Pods;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.ApiAnswer;
+import java.util.List;
+
+/** Reads whether the endpoint answers, and on which masters the apiserver and the controllers' pods are ready. */
+final class ControlPlanePart extends ApiPart implements HealthPart {
+    @Override
+    List<String> paths(Cluster cluster) {
+        var servers = new EndpointAnswers().paths(cluster);
+        return cluster.binaries().isPresent() ? servers : Lists.with(servers, Pods.PATH);
+    }
+
+    @Override
+    void addFromApi(Seen api, Fleet fleet, ClusterStatus.Builder status) {
+        var cluster = fleet.cluster();
+        if (!cluster.endpoint().isLocal()) { // the proxy of one node says nothing of the others
+            count(ENDPOINT, cluster.endpoint().address(), api.api(EndpointAnswers.endpoint(cluster)), status);
+        }
+        for (var master : cluster.masters()) {
+            var answer = api.api(EndpointAnswers.own(master, cluster));
+            status.host(master.name()).apiserver(answer.found());
+            count(APISERVER, master.name(), answer, status);
+        }
+        if (cluster.binaries().isEmpty()) {
+            var ready = Pods.of(api).onlyReady();
+            for (var master : cluster.masters()) {
+                for (var component : List.of(Leader.CONTROLLER_MANAGER, Leader.SCHEDULER)) {
+                    var pod = ready.named("kube-" + component + "-" + master.name());
+                    status.instance(component, master.name(), pod.isPresent());
+                }
+            }
+        }
+    }
+
+    /** A server that refuses kha's login may well serve others. */
+    private static void count(String component, String name, ApiAnswer answer, ClusterStatus.Builder status) {
+        if (answer.status() != 401 && answer.status() != 403) {
+            status.instance(component, name, answer.found());
+        }
+    }
+}
