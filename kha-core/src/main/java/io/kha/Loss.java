@@ -52,7 +52,10 @@ public final class Loss {
      */
     public static final String OBJECT_DATA = "object-data";
 
-    /** What somebody has changed by hand in an object of an add-on is taken back. The name is the object's. */
+    /**
+     * What somebody has changed by hand in an object of an add-on, or in a node's file, is taken back. The name is the object's, or the
+     * file's path with the setting in parentheses.
+     */
     public static final String CHANGE_BY_HAND = "change-by-hand";
 
     /** An add-on that the definition has dropped is removed with its objects. The name is the add-on's. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.Finding;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -11,6 +12,7 @@ import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.operations.ClusterJob;
+import io.kha.internal.recipe.drift.DriftCheck;
 import io.kha.k8s.KubernetesApi;
 import io.kha.step.Recipe;
 import io.kha.step.Source;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +87,37 @@ class ReleasedHostsTest {
             assertEquals(Outcome.Applied.class, outcome.getClass(), outcome.toString());
             var second = engine.plan(cluster, job);
             assertEquals(Set.of(), steps(second), second.diff());
+        }
+    }
+
+    /** These files are the real kubeadm's. */
+    @ParameterizedTest
+    @ValueSource(strings = {"1.20.2", "1.36.2"})
+    void itsFilesHaveNoDriftUntilTheyAreEdited(String version, @TempDir Path files) throws Exception {
+        var cluster = cluster(version, files);
+        var hosts = new ReleasedHosts(cluster);
+        var fleet = hosts.fleet();
+        try (var engine = new Engine(
+                new Connections(fleet, Runnable::run, 4, "this test", new CallLog(List.of())),
+                source(fleet),
+                new KubernetesApi(),
+                "test")) {
+            Callable<List<String>> drift = () -> engine.verify(cluster, hosts.inventory(), List.of(new DriftCheck()), List.of(), all -> all)
+                    .findings().stream().map(Finding::what).toList();
+            assertEquals(List.of(), drift.call());
+
+            // Without the ConfigMaps only kha's own record can explain a value, as for a change of settings.
+            for (var name : List.of("kubeadm-config", "kubelet-config", "kubelet-config-1.20")) {
+                fleet.ask("DELETE", "/api/v1/namespaces/kube-system/configmaps/" + name, "", "");
+            }
+            var master = fleet.host("master-2");
+            var manifest = "/etc/kubernetes/manifests/kube-scheduler.yaml";
+            var config = "/var/lib/kubelet/config.yaml";
+            master.write(manifest, master.text(manifest).replaceFirst(".*--bind-address.*\n", ""));
+            master.write(config, master.text(config).replace("rotateCertificates: true\n", ""));
+            assertEquals(
+                    List.of(manifest + " is edited: --bind-address was removed by hand", config + " is edited: rotateCertificates was removed by hand"),
+                    drift.call());
         }
     }
 

@@ -27,7 +27,7 @@ public final class Documents {
         return without(first(text), (path, value) -> false);
     }
 
-    static JsonNode first(String text) {
+    public static JsonNode first(String text) {
         return YamlTrees.ifReadable(text).stream().findFirst().orElse(JSON.missingNode());
     }
 

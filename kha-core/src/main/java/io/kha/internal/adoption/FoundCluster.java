@@ -127,11 +127,6 @@ public record FoundCluster(
         return settings.path("certificatesDir").asText(PkiFiles.USUAL).replaceFirst("/$", "");
     }
 
-    /** A flag or a path as it would be with the usual folder of certificates. */
-    String inUsualFolder(String text) {
-        return text.replace(certificatesDir() + "/", PkiFiles.FOLDER);
-    }
-
     String repository() {
         return settings.path("imageRepository").asText("registry.k8s.io");
     }
@@ -160,6 +155,10 @@ public record FoundCluster(
 
     /** The settings of one of {@link StaticPod#PROGRAMS}. */
     JsonNode section(String program) {
+        return section(settings, program);
+    }
+
+    static JsonNode section(JsonNode settings, String program) {
         return settings.at(
                 switch (program) {
                     case "kube-apiserver" -> "/apiServer";

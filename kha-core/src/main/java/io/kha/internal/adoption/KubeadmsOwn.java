@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What kubeadm writes without being told, by the lists of {@code kubeadm-own.yaml}. */
 final class KubeadmsOwn {
@@ -22,6 +23,11 @@ final class KubeadmsOwn {
 
     static boolean has(String list, String word) {
         return Objects.requireNonNull(LISTS.get(list), list).matcher(word).matches();
+    }
+
+    /** The flags or fields that kubeadm never leaves out. */
+    static Stream<String> always(String list) {
+        return Stream.of(Objects.requireNonNull(LISTS.get("always " + list), list).pattern().split("[| ]"));
     }
 
     /** The fields of a document that somebody has chosen. */

@@ -7,22 +7,26 @@ import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.PoolKubelet;
+import io.kha.internal.util.JsonTrees;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files in which kubeadm has left a node's own settings. */
 public record NodeFiles(Seen seen) {
-    static final Read.File FLAGS = Read.text("/var/lib/kubelet/kubeadm-flags.env");
-    static final Read.File KUBELET = Read.text("/var/lib/kubelet/config.yaml");
+    public static final Read.File FLAGS = Read.text("/var/lib/kubelet/kubeadm-flags.env");
+    public static final Read.File KUBELET = Read.text("/var/lib/kubelet/config.yaml");
     static final Read.File USUAL_FOLDER = Read.file(PkiFiles.USUAL);
     /** Where kubespray has the kubelet's settings. */
     static final Read.File OWN_KUBELET = Read.text("/etc/kubernetes/kubelet-config.yaml");
@@ -57,16 +61,51 @@ public record NodeFiles(Seen seen) {
         return reads;
     }
 
-    /** The kubelet's flags that neither kubeadm nor kha would set by itself. */
-    Map<String, String> kubeletFlags() {
-        var flags = Documents.flags(ARGUMENTS
+    /** The flags in kubeadm's file. */
+    public SettingValues flagSettings() {
+        var values = new TreeMap<String, String>();
+        allFlags().forEach((flag, value) -> values.put("--" + flag, value));
+        var own = new HashSet<>(values.keySet());
+        kubeletFlags().keySet().forEach(flag -> own.remove("--" + flag));
+        return new SettingValues(values, own, Set.of());
+    }
+
+    private Map<String, String> allFlags() {
+        return Documents.flags(ARGUMENTS
                 .matcher(seen.text(FLAGS.path()))
                 .results()
                 .flatMap(line -> Stream.of(line.group(1).split("\\s+")))
                 .toList());
+    }
+
+    /** The kubelet's flags that neither kubeadm nor kha would set by itself. */
+    Map<String, String> kubeletFlags() {
+        var flags = allFlags();
         flags.entrySet().removeIf(flag -> KubeadmsOwn.has("kubelet", flag.toString()));
         flags.remove("node-ip", seen.host().address());
         return flags;
+    }
+
+    /** The fields of a KubeletConfiguration. Only one that kubeadm has completed has {@code syncFrequency: 0s}. */
+    public static SettingValues fieldSettings(JsonNode document) {
+        var values = leaves("", document);
+        var own = new HashSet<>(values.keySet());
+        own.removeAll(leaves("", JsonTrees.JSON.valueToTree(chosenFields(document))).keySet());
+        var lacking = KubeadmsOwn.always("KubeletConfiguration")
+                .filter(name -> own.contains("syncFrequency") && !values.containsKey(name));
+        return new SettingValues(values, own, lacking.collect(Collectors.toSet()));
+    }
+
+    private static Map<String, String> leaves(String path, JsonNode node) {
+        var all = new TreeMap<String, String>();
+        node.properties().forEach(field -> all.putAll(leaves(path + "/" + field.getKey(), field.getValue())));
+        for (int i = 0; node.isArray() && i < node.size(); i++) {
+            all.putAll(leaves(path + "/" + i, node.get(i)));
+        }
+        if (node.isValueNode() && !node.isNull() && !path.isEmpty()) {
+            all.put(path.substring(1), node.asText());
+        }
+        return all;
     }
 
     /** The fields of the kubelet's file that somebody has chosen. */

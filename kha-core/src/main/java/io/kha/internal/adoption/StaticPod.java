@@ -2,18 +2,31 @@ package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The manifest of a program of the control plane, or of etcd. */
 public record StaticPod(String program, JsonNode spec) {
+    // How the names of settings begin.
+    public static final String VOLUME = "the volume ";
+    public static final String VARIABLE = "the variable ";
+    public static final String RESOURCES = "resources.";
+    public static final String CONTAINER = "the container ";
+    public static final String FIELD = "spec.";
+
     static final List<String> PROGRAMS = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd");
 
     static Read.File file(String program) {
@@ -25,8 +38,12 @@ public record StaticPod(String program, JsonNode spec) {
                 program, Documents.first(master.text(file(program).path())).path("spec"));
     }
 
-    private JsonNode container() {
-        return spec.at("/containers/0");
+    /** The program's container. A patch puts a further one before it. */
+    public JsonNode container() {
+        return Lists.stream(spec.path("containers"))
+                .filter(container -> container.path("name").asText().equals(program))
+                .findFirst()
+                .orElse(spec.at("/containers/0"));
     }
 
     private String image() {
@@ -71,50 +88,98 @@ public record StaticPod(String program, JsonNode spec) {
         return Documents.flags(words());
     }
 
-    /** Names what differs from the manifest that kubeadm would write, without values, which may be secret. */
-    List<String> edits(FoundCluster found) {
-        var section = found.section(program);
-        var extra = KubeadmSettings.arguments(section.path("extraArgs"));
-        var has = flags();
-        var edits = new ArrayList<String>();
-        if (program.equals("kube-apiserver") && found.externalEtcd().isObject()) {
-            has.remove("etcd-servers"); // another list is an obstacle
-            for (var file : List.of("ca", "cert", "key")) {
-                extra.putIfAbsent(
-                        "etcd-" + file + "file",
-                        found.externalEtcd().path(file + "File").asText());
+    /** A pod that has only what a program's section of a ClusterConfiguration adds to kubeadm's own. */
+    public static StaticPod given(String program, JsonNode configuration) {
+        var section = FoundCluster.section(configuration, program);
+        var spec = JsonTrees.JSON.createObjectNode();
+        var container = spec.putArray("containers").addObject().put("name", program);
+        var command = container.putArray("command");
+        var flags = section.path("extraArgs");
+        if (flags.isArray()) {
+            flags.forEach(flag -> command.add("--" + flag.path("name").asText() + "=" + flag.path("value").asText()));
+        } else {
+            KubeadmSettings.arguments(flags).forEach((name, value) -> command.add("--" + name + "=" + value));
+        }
+        for (var file : List.of("ca", "cert", "key")) {
+            var path = configuration.at("/etcd/external/" + file + "File");
+            var flag = "etcd-" + file + "file";
+            if (program.equals("kube-apiserver") && path.isTextual() && !KubeadmSettings.arguments(flags).containsKey(flag)) {
+                command.add("--" + flag + "=" + path.asText());
             }
         }
-        has.entrySet()
-                .removeIf(flag -> !extra.containsKey(flag.getKey())
-                        && KubeadmsOwn.has(program, found.inUsualFolder(flag.toString())));
-        Documents.differences(has, extra).forEach(flag -> edits.add("--" + flag));
-        flags().keySet().stream()
-                .filter(flag -> !has.containsKey(flag)
-                        && words().stream()
-                                        .filter(word -> word.startsWith("--" + flag + "="))
-                                        .count()
-                                > 1)
-                .forEach(flag -> edits.add("a second --" + flag));
-        var mounted = section.path("extraVolumes").findValuesAsText("mountPath");
-        Lists.stream(container().path("volumeMounts"))
-                .filter(mount -> !KubeadmsOwn.has("volumes", mount.path("name").asText()))
-                .map(mount -> mount.path("mountPath").asText())
-                .filter(path -> !mounted.contains(path))
-                .forEach(path -> edits.add("the volume " + path));
-        Lists.stream(container().path("env"))
-                .map(variable -> variable.path("name").asText())
-                .filter(name ->
-                        !section.path("extraEnvs").findValuesAsText("name").contains(name))
-                .forEach(name -> edits.add("the variable " + name));
-        if (container().path("resources").has("limits")
-                || !container().at("/resources/requests").properties().stream()
-                        .allMatch(request -> KubeadmsOwn.has(
-                                "requests", program + " " + request.getValue().asText()))) {
-            edits.add("resources");
+        container.set("env", section.path("extraEnvs"));
+        container.set("volumeMounts", section.path("extraVolumes"));
+        for (var volume : section.path("extraVolumes")) {
+            var added = spec.withArray("/volumes").addObject().put("name", volume.path("name").asText());
+            added.putObject("hostPath").set("path", volume.path("hostPath"));
         }
-        if (spec.path("containers").size() > 1 || spec.has("initContainers")) {
-            edits.add("further containers");
+        return new StaticPod(program, spec);
+    }
+
+    /** All values of a flag. */
+    public List<String> values(String flag) {
+        var all = words().stream()
+                .filter(word -> word.startsWith("--" + flag + "="))
+                .map(word -> word.substring(flag.length() + 3))
+                .toList();
+        return all.isEmpty() ? Stream.ofNullable(flags().get(flag)).toList() : all;
+    }
+
+    /** The flags, volumes, variables, resources, further containers and further fields. */
+    public SettingValues settings(String certificatesDir) {
+        var values = new TreeMap<String, String>();
+        var own = new HashSet<String>();
+        flags().forEach((flag, last) -> {
+            var chosen = values(flag).stream()
+                    .filter(value -> !KubeadmsOwn.has(program, flag + "=" + value.replace(certificatesDir + "/", PkiFiles.FOLDER)))
+                    .toList();
+            values.put("--" + flag, chosen.isEmpty() ? last : String.join(" ", chosen));
+            if (chosen.isEmpty()) {
+                own.add("--" + flag);
+            }
+        });
+        for (var mount : container().path("volumeMounts")) {
+            var path = mount.path("mountPath").asText();
+            values.put(VOLUME + path, hostPath(path).orElse(""));
+            if (KubeadmsOwn.has("volumes", mount.path("name").asText())) {
+                own.add(VOLUME + path);
+            }
+        }
+        container().path("env").forEach(it -> values.put(VARIABLE + it.path("name").asText(), it.path("value").asText()));
+        for (var kind : List.of("requests", "limits")) {
+            for (var amount : container().path("resources").path(kind).properties()) {
+                var name = RESOURCES + kind + "." + amount.getKey();
+                values.put(name, amount.getValue().asText());
+                if (kind.equals("requests") && KubeadmsOwn.has(kind, program + " " + amount.getValue().asText())) {
+                    own.add(name);
+                }
+            }
+        }
+        Lists.stream(spec.path("containers"))
+                .filter(other -> !other.equals(container()))
+                .forEach(other -> values.put(CONTAINER + other.path("name").asText(), ""));
+        spec.properties().stream()
+                .filter(field -> !KubeadmsOwn.has("spec", field.getKey()))
+                .forEach(field -> values.put(FIELD + field.getKey(), ""));
+        return new SettingValues(values, own, lacking(values.keySet()));
+    }
+
+    /** The lists hold for the releases that give their pods this priority. */
+    private Set<String> lacking(Set<String> names) {
+        return KubeadmsOwn.always(program)
+                .filter(flag -> spec.path("priorityClassName").asText().equals("system-node-critical"))
+                .filter(flag -> !flag.equals("authorization-mode") || !names.contains("--authorization-config"))
+                .map("--"::concat)
+                .filter(flag -> !names.contains(flag))
+                .collect(Collectors.toSet());
+    }
+
+    /** Names what differs from the manifest that kubeadm would write, without values, which may be secret. */
+    List<String> edits(FoundCluster found) {
+        var given = given(program, found.settings()).settings(found.certificatesDir());
+        var edits = new ArrayList<>(settings(found.certificatesDir()).differences(given.values()));
+        if (found.externalEtcd().isObject()) {
+            edits.remove("--etcd-servers"); // another list is an obstacle
         }
         if (!program.equals("etcd") && !image().equals(found.repository() + "/" + program + ":v" + found.version())) {
             edits.add("the image");

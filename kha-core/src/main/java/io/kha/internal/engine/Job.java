@@ -4,7 +4,9 @@ import io.kha.Cluster;
 import io.kha.Failure;
 import io.kha.Highlight;
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.Plan;
+import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.remedy.Remedy;
@@ -12,6 +14,7 @@ import io.kha.internal.step.Reviewer;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
+import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
@@ -58,6 +61,9 @@ public interface Job {
      * @param alsoSilent whether the advice is also given for workers that do not answer
      */
     record WorkerAdvice(Remedy call, boolean alsoSilent) {}
+
+    /** The edits by hand that a step's operations overwrite on its host. */
+    List<Loss> overwritten(PlannedStep step, Seen seen, Fleet fleet);
 
     /** The programs that an operation waits for. */
     Suspects suspects(Op op, Cluster cluster);

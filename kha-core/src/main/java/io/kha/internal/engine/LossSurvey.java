@@ -1,9 +1,11 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.Loss;
 import io.kha.PlannedStep;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
@@ -11,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -20,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param fleet without planned changes: what can be lost is what exists now.
  */
-record LossSurvey(Graph graph, Facts facts, Survey survey, Fleet fleet) {
+record LossSurvey(Job job, Graph graph, Facts facts, Survey survey, Fleet fleet) {
 
     /**
      * The steps with what they would destroy now.
@@ -32,12 +35,11 @@ record LossSurvey(Graph graph, Facts facts, Survey survey, Fleet fleet) {
         var planned = new LinkedHashMap<String, PlannedStep>();
         steps.forEach(step -> planned.put(step.id() + "@" + step.host(), step));
         var open = graph.nodes().stream()
-                .filter(node ->
-                        node.step() instanceof Destructive && !node.isGate() && planned.containsKey(place(node)))
+                .filter(node -> !node.isGate() && planned.containsKey(place(node)))
                 .filter(node -> node.host().equals(Fleet.API) || fleet.answers(node.host()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         if (!graph.hosts().contains(Fleet.API)
-                && open.stream().anyMatch(node -> ((Destructive) node.step()).drains())) {
+                && open.stream().anyMatch(node -> node.step() instanceof Destructive it && it.drains())) {
             survey.reachApi();
         }
         var lists = new HashSet<Read<?>>();
@@ -45,7 +47,10 @@ record LossSurvey(Graph graph, Facts facts, Survey survey, Fleet fleet) {
             var missing = new LinkedHashMap<Host, Set<Read<?>>>();
             for (var node : List.copyOf(open)) {
                 try {
-                    var losses = ((Destructive) node.step()).losses(fleet.seen(node.host()), fleet);
+                    var seen = fleet.seen(node.host());
+                    var losses = Lists.concat(
+                            node.step() instanceof Destructive it ? it.losses(seen, fleet) : List.<Loss>of(),
+                            job.overwritten(Objects.requireNonNull(planned.get(place(node))), seen, fleet));
                     planned.computeIfPresent(place(node), (place, step) -> StepLosses.with(step, losses));
                 } catch (UnknownRead u) {
                     if (u.why() == UnknownRead.Why.UNASKED) {

@@ -108,7 +108,7 @@ final class Planner {
     }
 
     private void nameLosses() throws InterruptedException {
-        var named = new LossSurvey(graph, facts, survey, view(null))
+        var named = new LossSurvey(job, graph, facts, survey, view(null))
                 .of(
                         steps,
                         (node, u) -> problems.add(Problem.error(
@@ -191,16 +191,16 @@ final class Planner {
         problems.addAll(closed);
     }
 
-    /** A review may ask the API for what no step has read. Each round gets an answer or a silence, so this ends. */
+    /** A review may ask for what no step has read. Each round gets an answer or a silence, so this ends. */
     private List<Problem> review(boolean refused) throws InterruptedException {
         while (true) {
             try {
                 return job.review(draft(), refused);
             } catch (UnknownRead u) {
-                if (u.why() != UnknownRead.Why.UNASKED || !u.host().equals(Fleet.API)) {
+                if (u.why() != UnknownRead.Why.UNASKED) {
                     throw u;
                 }
-                survey.read(Map.of(Fleet.API, u.reads()));
+                survey.read(Map.of(u.host(), u.reads()));
                 forReviews.addAll(u.reads());
             }
         }

@@ -5,7 +5,9 @@ import io.kha.Failure;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.Loss;
 import io.kha.Plan;
+import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.internal.document.PlanOrigin;
@@ -16,6 +18,7 @@ import io.kha.internal.recipe.Highlights;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.Reviews;
 import io.kha.internal.recipe.WaitedFor;
+import io.kha.internal.recipe.drift.LostEdits;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.ResetRecipe;
@@ -33,6 +36,7 @@ import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
+import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.HashSet;
@@ -201,6 +205,11 @@ public record ClusterJob(
         observer.accept(plan.fleet());
         var own = new Review(Topic.OPERATION, it -> warning(it.fleet()).stream().toList());
         return Reviews.of(plan, own, refused);
+    }
+
+    @Override
+    public List<Loss> overwritten(PlannedStep step, Seen seen, Fleet fleet) {
+        return LostEdits.losses(step, seen, fleet);
     }
 
     @Override

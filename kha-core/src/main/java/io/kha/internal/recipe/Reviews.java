@@ -7,6 +7,7 @@ import io.kha.internal.recipe.addons.OlderCharts;
 import io.kha.internal.recipe.addons.Purge;
 import io.kha.internal.recipe.addons.RefusedPods;
 import io.kha.internal.recipe.agents.NetworkProblems;
+import io.kha.internal.recipe.drift.LostEdits;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.internal.recipe.host.ClosedPorts;
@@ -46,6 +47,7 @@ public final class Reviews {
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),
+            new Review(Topic.UPGRADE, LostEdits::refusals),
             new Review(Topic.UPGRADE, VersionSkew::warnings),
             new Review(Topic.UPGRADE, plan -> RemovedApis.warnings(plan.fleet())),
             new Review(Topic.ADDONS, plan -> AddonsSpared.warnings(plan.fleet())),

@@ -29,6 +29,7 @@ public enum Remedy {
     STAGES("plan and apply each of kha.stages(cluster)", "run `kha apply` without a saved plan"),
     HOLD(".holdVersion(..) or .holdWorkers(..)", "`holdVersion` or `holdWorkers`"),
     ACCEPT_PDBS(".maintenance(m -> m.acceptPdbs(List.of(%s)))", "`maintenance: {acceptPdbs: [%s]}`"),
+    MERGE_SETTINGS("give the cluster the settings `%s`", "merge `%s` into the definition"),
     SAVE_PLAN("Plan.toJson", "kha plan --out"),
     TAKE_OVER("Kha.takeOver", "kha take-over"),
     TAKE_OVER_AGAIN("call takeOver again", "run `kha take-over` again"),

@@ -2,6 +2,7 @@ package io.kha.internal.render;
 
 import io.kha.Cluster;
 import io.kha.ConfigFile;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,18 @@ public final class Patches {
                         patches.put(ApiserverProxy.PATCH, ConfigFile.text(text).mode("0600")));
         patches.keySet().removeIf(name -> !name.startsWith(target));
         return patches;
+    }
+
+    /** The texts of a static pod's patches. */
+    public static List<String> texts(Cluster cluster, String target) {
+        return of(cluster, target).values().stream()
+                .map(file -> new String(file.content().inline(), StandardCharsets.UTF_8))
+                .toList();
+    }
+
+    /** Whether a manifest was written with patches that the definition no longer tells. */
+    public static boolean areUnknown(String manifest, Cluster cluster, String target) {
+        return NOTED.matcher(manifest).find() && differ(manifest, cluster, target);
     }
 
     private static String digest(Cluster cluster, String target) {

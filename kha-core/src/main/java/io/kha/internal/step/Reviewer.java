@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A step that brings refusals or warnings which only the whole plan can tell. It is asked whether or not the plan shows it. Of hosts it
- * knows what steps have read; the API is asked for what it needs.
+ * A step that brings refusals or warnings which only the whole plan can tell. It is asked whether or not the plan shows it. What it needs
+ * and no step has read is read for it.
  */
 public interface Reviewer {
     Review review();

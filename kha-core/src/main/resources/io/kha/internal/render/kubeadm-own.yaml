@@ -44,7 +44,34 @@ etcd:
 kubelet:
   - (container-runtime|container-runtime-endpoint|hostname-override|network-plugin|pod-infra-container-image)=.*
 
+# The names of flags and fields that it never leaves out
+always kube-apiserver:
+  - advertise-address allow-privileged authorization-mode client-ca-file enable-admission-plugins enable-bootstrap-token-auth
+  - kubelet-client-certificate kubelet-client-key kubelet-preferred-address-types proxy-client-cert-file proxy-client-key-file
+  - requestheader-allowed-names requestheader-client-ca-file requestheader-extra-headers-prefix requestheader-group-headers
+  - requestheader-username-headers secure-port service-account-key-file service-cluster-ip-range tls-cert-file tls-private-key-file
+always kube-controller-manager:
+  - authentication-kubeconfig authorization-kubeconfig bind-address client-ca-file cluster-signing-cert-file cluster-signing-key-file
+  - controllers kubeconfig leader-elect requestheader-client-ca-file root-ca-file service-account-private-key-file use-service-account-credentials
+always kube-scheduler:
+  - authentication-kubeconfig authorization-kubeconfig bind-address kubeconfig leader-elect
+always etcd:
+  - cert-file client-cert-auth data-dir key-file listen-client-urls listen-metrics-urls listen-peer-urls name
+  - peer-cert-file peer-client-cert-auth peer-key-file peer-trusted-ca-file trusted-ca-file
+always KubeletConfiguration:
+  - authentication/x509/clientCAFile clusterDNS/0 clusterDomain rotateCertificates staticPodPath
+
+# What kha, or a kubeadm before 1.22, sets although no note of the settings in force has it
+unnoted:
+  - --(shutdown-delay-duration=5s|insecure-port=0|allocate-node-cidrs=false|node-cidr-mask-size(-ipv[46])?=.*)
+  - --cluster-signing-(cert|key)-file=(.*/rotation/signer.crt)?
+  - --(node-ip|cgroup-driver|provider-id|register-with-taints)=.*
+  - (--resolv-conf|resolvConf)=/run/systemd/resolve/resolv.conf
+  - tls(Cert|PrivateKey)File=/var/lib/kubelet/pki/kubelet-serving.pem
+
 # Other parts of static pods
+spec:
+  - containers|volumes|hostNetwork|priority|priorityClassName|securityContext
 volumes:
   - ca-certs|k8s-certs|kubeconfig|flexvolume-dir|etcd-(data|certs(-\d+)?)|etc-pki(-ca-trust|-tls-certs)?|(etc|usr-share|usr-local-share)-ca-certificates
 requests:

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Reports the files of nodes that are missing, edited by hand, or not in force. */
 public final class DriftCheck extends NamedCheck {
-    private static final List<Comparison> COMPARISONS = List.of();
+    private static final List<Comparison> COMPARISONS = List.of(new EditsByHand());
 
     public DriftCheck() {
         super("node/drift", Where::nodes);

@@ -128,7 +128,7 @@ public final class OwnEncryption {
         var had = path.isEmpty()
                 ? none
                 : path.filter(file -> file.startsWith("/")).flatMap(file -> onHost(file, now));
-        // A manifest keeps a flag that was added by hand.
+        // A plan that drops a flag which was added by hand is refused elsewhere.
         var flag = flag(cluster).or(() -> path.filter(any -> cluster.binaries().isEmpty()));
         var wanted = flag.isEmpty() ? none : wanted(flag.get(), now, cluster);
         if (!running.known() || had.isEmpty() || wanted.isEmpty()) {

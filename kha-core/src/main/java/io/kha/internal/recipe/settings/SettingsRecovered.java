@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
 
 /** Where the founder is gone, takes the settings in force from kubeadm's ConfigMaps, before a change overwrites those. */
 public final class SettingsRecovered extends NamedStep implements MaintenanceStep {
+    /** The note of a kubelet whose fields nobody knows any more. */
+    public static final String MISSED = "fields from before the host's absence";
+
     /** What kubeadm and kha add to the definition's settings. */
     private static final List<String> ADDED = List.of(
             "--authorization-mode=Node,RBAC",
@@ -101,7 +104,7 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
                     && lines.equals(wanted)
                     && Apiservers.existing(fleet).stream()
                             .anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master)))) {
-                lines = Set.of("fields from before the host's absence");
+                lines = Set.of(MISSED);
             }
             if (group != SettingGroup.KUBELET_FLAGS && !SettingNotes.isNoted(group, seen) && !lines.equals(wanted)) {
                 ops.addAll(SettingNotes.write(group, lines, seen));

@@ -12,6 +12,7 @@ import io.kha.testing.SimulatedHost;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** kubeadm's settings from its command line and the documents of {@code --config}. Immutable. */
@@ -159,9 +160,13 @@ final class KubeadmConfig {
         return mounts.isEmpty() ? "" : "      volumeMounts: " + mounts + "\n  volumes: " + volumes + "\n";
     }
 
-    /** A program's further flags, as lines of its manifest. */
-    static String extraArgs(JsonNode program) {
-        return KubeadmSettings.arguments(program.path("extraArgs")).entrySet().stream()
+    /** A manifest that ends in its flags, with a program's further ones. They replace those of the same name. */
+    static String withExtraArgs(String manifest, JsonNode program) {
+        var flags = KubeadmSettings.arguments(program.path("extraArgs"));
+        for (var name : flags.keySet()) {
+            manifest = manifest.replaceAll(" *- --" + Pattern.quote(name) + "=.*\n", "");
+        }
+        return manifest + flags.entrySet().stream()
                 .map(flag -> "        - " + new TextNode("--" + flag) + "\n")
                 .collect(Collectors.joining());
     }

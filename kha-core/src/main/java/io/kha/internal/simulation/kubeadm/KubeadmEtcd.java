@@ -85,7 +85,7 @@ public record KubeadmEtcd(SimulatedHost host, ObjectNode cluster) {
                         members,
                         "state",
                         state));
-        host.write(StaticPods.FOLDER + "/etcd.yaml", text + KubeadmConfig.extraArgs(local));
+        host.write(StaticPods.FOLDER + "/etcd.yaml", KubeadmConfig.withExtraArgs(text, local));
     }
 
     /** Runs kha's script for the etcdctl of the member's image. */

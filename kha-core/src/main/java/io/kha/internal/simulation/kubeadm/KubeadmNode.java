@@ -135,10 +135,9 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
         write(
                 StaticPods.FOLDER + "/" + pod + ".yaml",
                 "0600",
-                Json.text(pod + ".yaml", values)
+                KubeadmConfig.withExtraArgs(Json.text(pod + ".yaml", values)
                         + Accounts.kubeadmsFlags(host, pod)
-                        + KubeadmConfig.networks(pod, cluster)
-                        + KubeadmConfig.extraArgs(cluster.path(section))
+                        + KubeadmConfig.networks(pod, cluster), cluster.path(section))
                         + KubeadmConfig.extraVolumes(cluster.path(section)));
     }
 

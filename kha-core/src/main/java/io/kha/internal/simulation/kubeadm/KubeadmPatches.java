@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 
 /**
- * kubeadm's patches of manifests that it has just written. Of their content only annotations are modelled.
+ * kubeadm's patches of manifests that it has just written. Of their content only annotations, and the program's variables and resources, are modelled.
  *
  * @param folder empty if kubeadm is given none; then it knows nothing of earlier patches
  */
@@ -37,13 +37,14 @@ public record KubeadmPatches(SimulatedHost host, String folder) {
     }
 
     private void apply(String pod) {
-        var annotations = Json.object();
+        var merged = Json.object();
         (folder.isEmpty() ? List.<String>of() : host.below(folder))
                 .stream()
                         .filter(path -> path.startsWith(folder + "/" + pod) && !path.contains("+json."))
                         .sorted()
                         .flatMap(path -> Json.readAll(host.text(path)).stream())
-                        .forEach(patch -> Merges.merge(annotations, patch.withObject("/metadata/annotations")));
+                        .forEach(patch -> Merges.apply(merged, patch));
+        var annotations = merged.at("/metadata/annotations");
         var path = StaticPods.FOLDER + "/" + pod + ".yaml";
         var was = host.text(path);
         var text = was.replaceAll(".*" + PATCHED, "");
@@ -53,6 +54,14 @@ public record KubeadmPatches(SimulatedHost host, String folder) {
         for (var each : annotations.properties()) {
             var line = "    " + each.getKey() + ": " + each.getValue() + PATCHED;
             text = text.replaceFirst("\n  annotations:.*\n", "$0" + Matcher.quoteReplacement(line));
+        }
+        for (var container : merged.at("/spec/containers")) {
+            var name = "\n    - name: " + container.path("name").asText() + "\n";
+            for (var field : List.of("env", "resources")) {
+                if (container.has(field)) {
+                    text = text.replace(name, name + "      " + field + ": " + container.get(field) + PATCHED);
+                }
+            }
         }
         if (!text.equals(was)) {
             host.write(path, "0600", "root:root", text.getBytes(StandardCharsets.UTF_8));

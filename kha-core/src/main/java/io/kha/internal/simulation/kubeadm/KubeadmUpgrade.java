@@ -1,24 +1,24 @@
 package io.kha.internal.simulation.kubeadm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.internal.render.EtcdUser;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
-import io.kha.internal.simulation.host.Accounts;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.util.Matches;
 import io.kha.testing.SimulatedHost;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Changes of a control plane that exists: its manifests and the ConfigMap kubeadm-config. Called with the fleet's lock held. */
 public record KubeadmUpgrade(SimulatedHost host) {
+    private static final Pattern PORT = Pattern.compile("--secure-port=(\\d+)");
     private static final ApiPath KUBELETS = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubelet-config");
 
     public void upgrade(List<String> arguments) {
@@ -36,23 +36,26 @@ public record KubeadmUpgrade(SimulatedHost host) {
             writeKubeletFile();
             return;
         }
-        for (var pod : StaticPods.CONTROL_PLANE) {
-            FleetParts.of(host).phase(host, "upgrade/" + pod);
-            edit(pod, "(image: \\S+:)v\\S+", "$1" + version);
-        }
+        var cluster = new KubeadmAddons(host).stored().put("kubernetesVersion", version);
+        var local = Json.object();
+        Matches.of(PORT, host.text(StaticPods.FOLDER + "/kube-apiserver.yaml")).forEach(port -> local.put("bindPort", port));
         var config = Flags.value(arguments, "--config");
         var patches = config.isEmpty()
                 ? Flags.value(arguments, "--patches")
                 : Json.read(host.text(config))
                         .at("/" + arguments.get(3) + "/patches/directory")
                         .asText();
-        new KubeadmPatches(host, patches).apply();
-        if (EtcdUser.isIn(host.text(StaticPods.FOLDER + "/etcd.yaml"))) {
-            Accounts.setStackedUser(host, "root"); // kubeadm writes the manifest anew
+        // Each manifest is written anew from the ConfigMap, whatever it had before.
+        new KubeadmEtcd(host, cluster).found();
+        new KubeadmPatches(host, patches).apply(List.of("etcd"));
+        for (var pod : StaticPods.CONTROL_PLANE) {
+            FleetParts.of(host).phase(host, "upgrade/" + pod);
+            new KubeadmNode(host, "upgrade", cluster).manifest(pod, local);
+            new KubeadmPatches(host, patches).apply(List.of(pod));
         }
         KubeadmCertificates.renew(host, List.of("renew", "all"));
         FleetParts.of(host).phase(host, "upgrade/upload-config");
-        configure(cluster -> cluster.put("kubernetesVersion", version));
+        configure(stored -> stored.put("kubernetesVersion", version));
         writeKubeletFile();
         if (!arguments.contains("--skip-phases=addon")) {
             new KubeadmAddons(host).rewrite(KubernetesPrograms.minor(version));
@@ -75,15 +78,6 @@ public record KubeadmUpgrade(SimulatedHost host) {
                     .put("kubelet", old.at("/data/kubelet").asText().replaceAll("(?m)^cgroupDriver:.*\n", ""));
             objects.put(KUBELETS, map);
         }
-    }
-
-    private void edit(String pod, String pattern, String replacement) {
-        var path = StaticPods.FOLDER + "/" + pod + ".yaml";
-        host.write(
-                path,
-                "0600",
-                "root:root",
-                host.text(path).replaceFirst(pattern, replacement).getBytes(StandardCharsets.UTF_8));
     }
 
     private void configure(Consumer<ObjectNode> change) {

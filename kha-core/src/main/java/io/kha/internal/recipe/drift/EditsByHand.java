@@ -1,0 +1,61 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.components.ServingCertificate;
+import io.kha.internal.recipe.etcdmember.StackedFlags;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.releases.Release;
+import io.kha.internal.render.Patches;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The edits by hand of the files that kubeadm writes. */
+final class EditsByHand implements Comparison {
+    static boolean areCompared(Host host, Cluster cluster) {
+        return cluster.binaries().isEmpty() && Release.of(cluster).isMaintained() && Where.isNode(cluster, host);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        if (!areCompared(scope.host(), scope.cluster())) {
+            return List.of();
+        }
+        var reads = new ArrayList<Read<?>>(List.of(NodeFiles.KUBELET, NodeFiles.FLAGS));
+        reads.addAll(Pending.DOCUMENTS);
+        reads.addAll(SettingNotes.reads(scope));
+        SettingNotes.groups(scope.host(), scope.cluster()).forEach(group -> reads.add(Unfinished.of(group).read()));
+        return scope.cluster().masters().contains(scope.host())
+                ? Lists.concat(reads, Pending.MANIFESTS, StackedFlags.READS, List.of(ServingCertificate.FILE))
+                : reads;
+    }
+
+    /** Those in the manifests and in the kubelet's configuration. */
+    static List<Edit> inDocuments(Baseline.Source source, Seen seen, Fleet fleet) {
+        return Lists.concat(inManifests(Patches.TARGETS, source, seen, fleet), new KubeletEdits(seen, fleet).fields(source));
+    }
+
+    static List<Edit> inManifests(List<String> programs, Baseline.Source source, Seen seen, Fleet fleet) {
+        return programs.stream().flatMap(program -> ManifestEdits.of(program, source, seen, fleet).stream()).toList();
+    }
+
+    @Override
+    public List<Drift> drift(Seen seen, Fleet fleet) {
+        if (!areCompared(seen.host(), fleet.cluster())) {
+            return List.of();
+        }
+        return Lists.concat(inDocuments(Baseline.Source.ANY, seen, fleet), new KubeletEdits(seen, fleet).flags()).stream()
+                .map(edit -> new Drift(edit.path(), Drift.Kind.EDITED, "is edited: " + edit.name() + " " + edit.verb(),
+                        edit.howToKeep(fleet) + "; otherwise undo the edit in the file"))
+                .toList();
+    }
+}

@@ -1,0 +1,107 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Kubeadm;
+import io.kha.Loss;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.pki.EncryptionFile;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The edits by hand that a plan overwrites. It goes by the scripts that a plan shows, so it holds for every step and every kind of plan. */
+public final class LostEdits {
+    private static final Pattern WORD = Pattern.compile("'([^']*)'");
+
+    private LostEdits() {}
+
+    public static List<Loss> losses(PlannedStep step, Seen seen, Fleet fleet) {
+        return edits(step, seen, fleet).stream()
+                .map(edit -> Loss.of(Loss.CHANGE_BY_HAND, step.host(), edit.path() + " (" + edit.name() + ")", step.id(),
+                        "this " + edit.verb() + ", and the file is written anew; " + edit.howToKeep(fleet)))
+                .toList();
+    }
+
+    private static List<Edit> edits(PlannedStep step, Seen seen, Fleet fleet) {
+        return step.ops().stream()
+                .map(op -> op.with().getOrDefault("argv", ""))
+                .filter(argv -> argv.startsWith("'bash' '-s' ") && EditsByHand.areCompared(seen.host(), fleet.cluster()))
+                .map(argv -> Matches.of(WORD, argv).toList())
+                .flatMap(argv -> overwritten(argv.get(2), argv.subList(3, argv.size()), seen, fleet).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The one table of what scripts write anew. All others leave the settings in these files as they are. */
+    private static List<Edit> overwritten(String script, List<String> arguments, Seen seen, Fleet fleet) {
+        var defined = Baseline.Source.DEFINITION;
+        var kubelet = new KubeletEdits(seen, fleet);
+        return switch (script) {
+            case "upgrade" -> EditsByHand.inDocuments(Baseline.Source.CONFIG_MAP, seen, fleet);
+            case "rebuild" -> Lists.concat(EditsByHand.inDocuments(defined, seen, fleet), kubelet.flags());
+            case "set-control-plane" -> EditsByHand.inManifests(arguments, defined, seen, fleet);
+            case "etcd-patches" -> ManifestEdits.of("etcd", defined, seen, fleet);
+            case "etcd-flags" -> only(ManifestEdits.of("etcd", defined, seen, fleet),
+                    flag -> fleet.cluster().etcd().extraArgs().containsKey(flag.replaceFirst("^--", "")));
+            case "rotate-control-plane" -> arguments.get(1).isEmpty()
+                    ? List.of()
+                    : only(ManifestEdits.of("kube-controller-manager", defined, seen, fleet), "--cluster-signing-cert-file"::equals);
+            case "set-kubelet" -> Lists.concat(
+                    arguments.get(0).equals("keep") ? List.of() : kubelet.fields(defined),
+                    arguments.size() == 2 ? List.of() : only(kubelet.flags(), flag -> replaces(arguments, flag, seen)));
+            default -> List.of();
+        };
+    }
+
+    private static List<Edit> only(List<Edit> edits, Predicate<String> name) {
+        return edits.stream().filter(edit -> name.test(edit.name())).toList();
+    }
+
+    /** {@code set-kubelet} replaces each flag that a definition has ever named. */
+    private static boolean replaces(List<String> arguments, String flag, Seen seen) {
+        var named = String.join(" ", arguments) + " " + seen.text(Notes.SETTINGS + "kubelet-flag-names");
+        return List.of(named.split("[\\s=]")).contains(flag);
+    }
+
+    /** Refuses a plan that takes from an apiserver the flag or the volume with which it decrypts. */
+    public static List<Problem> refusals(Reviewer.Draft plan) {
+        var fleet = plan.fleet();
+        var problems = new ArrayList<Problem>();
+        for (var master : fleet.answering(fleet.cluster().masters())) {
+            var seen = fleet.seen(master);
+            plan.steps().stream()
+                    .filter(step -> step.host().equals(master.name()))
+                    .flatMap(step -> ofKeys(step, seen, fleet).stream())
+                    .map(edit -> Problem.error(master.name(),
+                            "the plan would make Secrets unreadable: it writes " + edit.path() + " anew, in which " + edit.name() + " " + edit.verb(),
+                            edit.howToKeep(fleet)))
+                    .forEach(problems::add);
+        }
+        return problems;
+    }
+
+    private static List<Edit> ofKeys(PlannedStep step, Seen seen, Fleet fleet) {
+        var file = Known.orEmpty(() -> EncryptionFile.inUse(seen, fleet.cluster())).orElse("");
+        var defined = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.APISERVER).getOrDefault(EncryptionConfig.FLAG, file);
+        if (file.isEmpty() || (!defined.equals(file) && StepId.SETTINGS_CONTROL_PLANE.is(step))) {
+            return List.of(); // that step compares the keys of the two files
+        }
+        return Known.asked(() -> edits(step, seen, fleet)).orElse(List.of()).stream()
+                .filter(edit -> edit.path().equals(Apiservers.MANIFEST.path()) && !edit.removed())
+                .filter(edit -> edit.name().equals("--" + EncryptionConfig.FLAG)
+                        || (StaticPod.VOLUME + file + "/").startsWith(edit.name().replaceFirst("/?$", "/")))
+                .toList();
+    }
+}

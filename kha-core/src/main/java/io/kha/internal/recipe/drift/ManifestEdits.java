@@ -1,0 +1,148 @@
+package io.kha.internal.recipe.drift;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.model.KubeletServing;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.components.ServingCertificate;
+import io.kha.internal.recipe.etcdmember.StackedFlags;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.render.Patches;
+import io.kha.internal.render.PkiFiles;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.SecretRule;
+import io.kha.internal.util.YamlTrees;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what was changed by hand in the manifest of a static pod. */
+record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
+    static List<Edit> of(String program, Baseline.Source source, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!cluster.masters().contains(seen.host()) || (program.equals("etcd") && !cluster.etcd().isStacked())) {
+            return List.of();
+        }
+        return new ManifestEdits(StaticPod.of(seen, program), seen, fleet).edits(source);
+    }
+
+    private String path() {
+        return Apiservers.manifest(pod.program()).path();
+    }
+
+    /** Empty for etcd, whose values are not noted. */
+    private Optional<SettingGroup> group() {
+        return Stream.of(SettingGroup.values()).filter(group -> pod.program().equals("kube-" + group)).findFirst();
+    }
+
+    private List<Edit> edits(Baseline.Source source) {
+        if (pod.flags().isEmpty() || group().filter(group -> Baseline.isChanging(group, seen)).isPresent()) {
+            return List.of();
+        }
+        var noted = group().flatMap(group -> Baseline.noted(group, seen, fleet));
+        var folder = noted.map(lines -> lines.get("certificatesDir"))
+                .or(() -> fleet.cluster().kubeadm().certificatesDir())
+                .orElse(PkiFiles.USUAL);
+        Function<JsonNode, Map<String, String>> given = document -> StaticPod.given(pod.program(), document).settings(folder).values();
+        var baseline = new Baseline(
+                noted.map(ManifestEdits::renamed),
+                given.apply(Baseline.document("ClusterConfiguration", fleet)),
+                () -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet)).map(given));
+        var file = pod.settings(folder);
+        return baseline.edits(file, source, name -> isKhas(name) || isPatched(name, file.values().get(name))).stream()
+                // kubeadm copies these from the shell in which it runs.
+                .filter(name -> source != Baseline.Source.ANY || !name.matches(StaticPod.VARIABLE + "(?i).*_proxy"))
+                .map(name -> file.values().containsKey(name)
+                        ? new Edit(path(), name, false, keptBy(name))
+                        : new Edit(path(), name, true, Optional.empty()))
+                .toList();
+    }
+
+    private static Map<String, String> renamed(Map<String, String> note) {
+        var values = new TreeMap<String, String>();
+        note.forEach((name, value) -> values.put(name.replaceFirst("^volume ", StaticPod.VOLUME), value.replaceFirst(" read-only$", "")));
+        return values;
+    }
+
+    /** The flags that steps compare and set in the manifest itself. */
+    private boolean isKhas(String name) {
+        if (group().isEmpty()) {
+            return name.startsWith("--") && StackedFlags.mayHaveSet(name.substring(2), seen, fleet);
+        }
+        return (name.equals("--etcd-servers") && !fleet.cluster().etcd().isStacked())
+                || (name.equals("--" + KubeletServing.FLAG) && seen.get(ServingCertificate.FILE).exists());
+    }
+
+    /** kha does not apply patches. It compares the plain values of strategic ones, and otherwise trusts a patch that names the setting. */
+    private boolean isPatched(String name, @Nullable String value) {
+        var flag = name.startsWith("--");
+        if (Patches.areUnknown(seen.text(path()), fleet.cluster(), pod.program())) {
+            return !flag || pod.container().path("args").toString().contains(name);
+        }
+        return Patches.texts(fleet.cluster(), pod.program()).stream()
+                .flatMap(text -> YamlTrees.ifReadable(text).stream())
+                .anyMatch(patch -> {
+                    if (patch.isObject() && value != null && (name.startsWith(StaticPod.VARIABLE) || name.startsWith(StaticPod.RESOURCES))) {
+                        var set = new StaticPod(pod.program(), patch.path("spec")).settings(PkiFiles.USUAL).values().get(name);
+                        return set != null && Baseline.same(set, value);
+                    }
+                    var text = patch.toString();
+                    return text.contains(subject(name)) || (flag && value == null && text.contains("/command/"));
+                });
+    }
+
+    /** A setting's name as the manifest spells it. */
+    private static String subject(String name) {
+        return name.replaceFirst("^(the \\w+ |spec\\.|resources\\.\\w+\\.)", "");
+    }
+
+    private Optional<JsonNode> keptBy(String name) {
+        var subject = subject(name);
+        var key = group().map(group -> group.toString().replace("-m", "M"));
+        if (name.startsWith("--")) {
+            var values = pod.values(name.substring(2));
+            var flag = SecretRule.maskedTree(Edit.below(values.get(0), name.substring(2)));
+            return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it)).orElse(Edit.below(flag, "etcd", "extraArgs")))
+                    .filter(any -> values.size() == 1);
+        }
+        var spec = JsonTrees.JSON.createObjectNode();
+        var container = spec.putArray("containers").addObject().put("name", pod.program());
+        if (name.startsWith(StaticPod.VOLUME)) {
+            var mount = item(pod.container().path("volumeMounts"), "mountPath", subject);
+            var hostPath = pod.hostPath(subject).orElse("");
+            if (key.isPresent() && !hostPath.isEmpty() && !mount.has("subPath")) {
+                var volume = spec.objectNode().put("hostPath", hostPath).put("mountPath", subject);
+                volume.put("readOnly", mount.path("readOnly").asBoolean());
+                return Optional.of(Edit.below(List.of(volume), "kubeadm", "extraVolumes", key.get()));
+            }
+            container.putArray("volumeMounts").add(mount);
+            spec.putArray("volumes").add(item(pod.spec().path("volumes"), "name", mount.path("name").asText()));
+        } else if (name.startsWith(StaticPod.VARIABLE)) {
+            container.putArray("env").add(item(pod.container().path("env"), "name", subject));
+        } else if (name.startsWith(StaticPod.RESOURCES)) {
+            var kind = name.split("\\.", 3)[1];
+            container.set("resources", Edit.below(pod.container().path("resources").path(kind).path(subject), kind, subject));
+        } else if (name.startsWith(StaticPod.CONTAINER)) {
+            spec.withArray("/containers").add(item(pod.spec().path("containers"), "name", subject));
+        } else {
+            spec.removeAll().set(subject, pod.spec().path(subject));
+        }
+        // With the underscore, kubeadm applies it after patches with the usual names.
+        var suffix = name.replaceFirst("^the ", "").replaceAll("\\W+", "-");
+        var file = pod.program() + "_" + suffix.substring(Math.max(0, suffix.length() - 60)) + ".yaml";
+        return Optional.of(Edit.below("spec: " + Edit.line(SecretRule.maskedTree(spec)) + "\n", "kubeadm", "patches", file));
+    }
+
+    private static JsonNode item(JsonNode list, String field, String value) {
+        return Lists.stream(list).filter(item -> item.path(field).asText().equals(value)).findFirst().orElse(MissingNode.getInstance());
+    }
+}
