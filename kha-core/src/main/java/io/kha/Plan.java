@@ -266,7 +266,7 @@ public final class Plan {
         return problems.stream().filter(Plan::postpones).toList();
     }
 
-    private static boolean postpones(Problem problem) {
+    static boolean postpones(Problem problem) {
         return problem.where().equals(Outcome.Cancelled.POSTPONED);
     }
 
@@ -366,13 +366,13 @@ public final class Plan {
         return text.toString();
     }
 
-    /** Errors come first. Warnings come last, because long ones would hide the rest. */
+    /** Root causes and errors come first. Warnings come last, because long ones would hide the rest. */
     private String beginning() {
-        var brief = HighlightsText.brief(highlights);
-        return this + "\n"
+        var brief = HighlightsText.brief(ProblemsText.highlights(this));
+        return this + "\n" + ProblemsText.causes(this)
                 + (errors().isEmpty()
-                        ? brief + LossText.listed(destroys()) + listed(problems)
-                        : listed(problems) + brief);
+                        ? brief + LossText.listed(destroys()) + ProblemsText.others(this)
+                        : ProblemsText.others(this) + brief);
     }
 
     /** Returns a line for each of the first DNS names. */
@@ -398,13 +398,6 @@ public final class Plan {
 
     private static String padded(String text, int width) {
         return text + " ".repeat(width - text.length());
-    }
-
-    private static String listed(List<Problem> problems) {
-        return Problem.merged(problems).stream()
-                .map(p -> (p.severity() == Problem.Severity.ERROR ? "! error: " : postpones(p) ? "! " : "! warning: ")
-                        + p + "\n")
-                .collect(Collectors.joining());
     }
 
     private static String places(List<PlannedStep> steps) {

@@ -41,25 +41,16 @@ public record Report(List<String> checks, List<Finding> findings) {
         return this;
     }
 
-    /** Returns the number of checks, the findings, and the cluster's leaders. */
+    /** Returns the state, the root cause and what to do next, then the findings with their consequences counted, and the leaders. */
     @Override
     public String toString() {
         var text = new StringBuilder((healthy() ? "healthy: " : "NOT healthy: ") + Plan.counted(checks.size(), "check")
                 + ", " + Plan.counted(findings.size(), "finding")
                 + health().map(it -> "; " + it).orElse(""));
-        findings.forEach(f -> text.append("\n  ").append(shown(f)));
+        CheckIds.causes(checks).lines(findings).forEach(line -> text.append("\n  ").append(line));
         var leaders = CheckIds.leaders(checks);
         return leaders.isEmpty()
                 ? text.toString()
                 : text.append("\n  ").append(leaders).toString();
-    }
-
-    /** Nobody would find a remedy at the end of several lines of text. */
-    private static String shown(Finding finding) {
-        var text = finding.toString();
-        return finding.what().length() <= 240 || finding.remedy().isEmpty()
-                ? text
-                : text.substring(0, text.length() - finding.remedy().length()).stripTrailing() + "\n    "
-                        + finding.remedy();
     }
 }

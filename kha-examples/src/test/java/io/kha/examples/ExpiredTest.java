@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 @Tag("kept")
 class ExpiredTest extends OnTheLab {
     private static final String PKI = "/var/lib/kubelet/pki/";
-    private static final String FUNCTIONS = """
+    static final String FUNCTIONS = """
             set -e; cd /etc/kubernetes/pki
             sign() { openssl x509 -req -copy_extensions copy -CA $1.crt -CAkey $1.key -set_serial $(date +%s%N) -days 0; }
             request() { openssl x509 -x509toreq -copy_extensions copy -in $1 -signkey $2; }
             """;
-    private static final String MASTER = """
+    static final String MASTER = """
             for f in *.crt etcd/*.crt; do
               case $f in *ca.crt) continue;; etcd/* | *etcd-client*) ca=etcd/ca;; front-proxy*) ca=front-proxy-ca;; *) ca=ca;; esac
               new=$(request $f ${f%crt}key | sign $ca); echo "$new" >$f

@@ -37,7 +37,11 @@ final class OneCause {
 
     /** Adds a finding, unless one of the same cause is there. For a host that does not answer, the cause is its name. */
     void add(String cause, Finding finding) {
-        once(new Symptom(finding, Sign.NONE, cause));
+        add(cause, new Symptom(finding));
+    }
+
+    void add(String cause, Symptom symptom) {
+        once(new Symptom(symptom.finding(), symptom.sign(), cause, symptom.brief()));
     }
 
     private void once(Symptom symptom) {
@@ -61,7 +65,7 @@ final class OneCause {
         var what = first.what()
                 + listed("; so these checks could not be made: ", told.hindered())
                 + listed("; this may also explain what these checks found: ", told.following());
-        return told.symptom().worded(what, first.remedy());
+        return told.symptom().worded(what, first.remedy()).explaining(told.hindered().size() + told.following().size());
     }
 
     private static String listed(String before, Collection<String> all) {

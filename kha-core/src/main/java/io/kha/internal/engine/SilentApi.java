@@ -7,21 +7,17 @@ import io.kha.internal.logs.Suspects;
 import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 
 /** Finds in the masters' logs why the Kubernetes API does not answer. */
 final class SilentApi {
-    /** The kubelet waits up to five minutes before it starts a container again. */
-    private static final Duration LATELY = Duration.ofMinutes(6);
-
     private SilentApi() {}
 
     /** The cause on the first master that shows one, in lines; empty if none does. */
     static String cause(Cluster cluster, Facts facts, Survey survey) throws InterruptedException {
         var programs = Lists.concat(List.of("etcd", "kube-apiserver"), Suspects.ofNode(cluster));
-        var read = LastErrors.read(LATELY, programs);
+        var read = LastErrors.read(LastErrors.LATELY, programs);
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
         Survey.mastersWithKubeconfig(cluster, facts).forEach(master -> wanted.put(master, List.of(read)));
         survey.read(wanted);

@@ -7,8 +7,14 @@ import io.kha.Report;
 import io.kha.internal.document.StatusText;
 import io.kha.internal.model.CheckIds;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -71,30 +77,46 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var live = status.status(fleet, facts);
         var leaders = StatusText.line(live.leaders());
         var clean = findings.symptoms().stream()
-                .map(found -> new Symptom(facts.redactor().clean(found.finding()), found.sign()))
+                .map(found -> new Symptom(
+                        facts.redactor().clean(found.finding()),
+                        found.sign(),
+                        "",
+                        found.brief().reworded(text -> Shown.visible(facts.redactor().clean(text)))))
                 .toList();
-        var shown = explain.apply(clean).stream().map(Symptom::finding).toList();
+        var explained = explain.apply(clean);
+        var causes = new RootCauses(
+                explained,
+                cluster.hosts(),
+                Lists.concat(cluster.masters(), cluster.etcdMembers()),
+                checks.stream().filter(NeedsControlPlane::is).map(Check::id).toList());
+        var shown = explained.stream().map(Symptom::finding).toList();
         var verdict = Optional.of(Verdict.of(live, clean, shown));
-        return new Report(new CheckIds(checks.stream().map(Check::id).toList(), leaders, verdict), shown);
+        return new Report(new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict), shown);
     }
 
-    private Finding silent(Host host, String silence) throws InterruptedException {
+    private Symptom silent(Host host, String silence) throws InterruptedException {
         var out = facts.leftOut(host);
         if (out != null) {
-            return new Finding(Finding.Severity.WARNING, ANSWERS, host.name(), out.what(), out.remedy());
+            return new Symptom(new Finding(Finding.Severity.WARNING, ANSWERS, host.name(), out.what(), out.remedy()));
         }
-        var cause = host.equals(Fleet.API) ? SilentApi.cause(cluster, facts, survey) : "";
-        var what = cause.isEmpty()
-                ? silence
-                : silence + "; " + cause.strip().replace("\n  ", " ").replace("\n", "; ");
+        boolean api = host.equals(Fleet.API);
+        var cause = api ? SilentApi.cause(cluster, facts, survey).strip().replace("\n  ", " ") : "";
+        var what = cause.isEmpty() ? silence : silence + "; " + cause.replace("\n", "; ");
         var remedy = cause.isEmpty() ? remedy(host) : "fix that cause";
-        return new Finding(
+        boolean canLeave = Remedies.canLeave(host, cluster, facts);
+        var symptom = new Symptom(new Finding(
                 Finding.Severity.ERROR,
                 ANSWERS,
                 host.name(),
                 what,
-                remedy + ", then verify again"
-                        + (Remedies.canLeave(host, cluster, facts) ? Remedies.ifLost(cluster) : ""));
+                remedy + ", then verify again" + (canLeave ? Remedies.ifLost(cluster) : "")));
+        if (api) {
+            var next = remedy + "; " + Remedy.DIAGNOSE.in(cluster) + " collects the logs";
+            return symptom.root(Rank.COMPONENT, List.of(), cause.lines().findFirst().orElse(silence), next);
+        }
+        var lost = "; if it is lost for good, move it to " + Remedy.LEAVING.in(cluster) + " and " + Remedy.APPLY.applied(cluster);
+        return symptom.root(
+                Rank.SILENT, facts.refuses(host) ? silence : "the host does not answer", remedy + (canLeave ? lost : ""));
     }
 
     private String remedy(Host host) {

@@ -18,6 +18,10 @@ import java.util.stream.Collectors;
 public final class LastErrors {
     static final List<String> COMMAND = List.of("sh", "-c", Templates.text("last-errors"), "last-errors");
 
+    
+    /** The kubelet waits up to five minutes before it starts a container again. */
+    public static final Duration LATELY = Duration.ofMinutes(6);
+
     private static final String UNIT = "unit";
     private static final String DOCKER = "docker";
     private static final int LINES = 3;
@@ -153,6 +157,24 @@ public final class LastErrors {
     /** Whether a program has failed, and not for want of another one. */
     public boolean hasCause() {
         return breakdowns().stream().anyMatch(Breakdown::isCause);
+    }
+
+    /** Why the kubelet cannot start a program's pod. */
+    public Optional<String> whyNotStarted(String program) {
+        return why(program, false);
+    }
+
+    /** The error of its own with which a program has ended. */
+    public Optional<String> whyEnded(String program) {
+        return why(program, true);
+    }
+
+    /** Without the ids of containers, so that it is the same on all hosts. */
+    private Optional<String> why(String program, boolean started) {
+        return breakdowns().stream()
+                .filter(it -> it.isCause() && it.program().equals(program) && it.started() == started)
+                .findFirst()
+                .map(it -> it.words().replaceAll("(?<!:)\\b[0-9a-f]{64}\\b", "ID"));
     }
 
     /** The causes if there are some, else the last errors of each program; empty if nothing was logged. */

@@ -12,12 +12,14 @@ import java.util.RandomAccess;
 public final class CheckIds extends AbstractList<String> implements RandomAccess {
     private final List<String> ids;
     private final String leaders;
+    private final RootCauses causes;
     private final Optional<Verdict> verdict;
 
     /** Creates a list of ids with a line about leaders. */
-    public CheckIds(List<String> ids, String leaders, Optional<Verdict> verdict) {
+    public CheckIds(List<String> ids, RootCauses causes, String leaders, Optional<Verdict> verdict) {
         this.ids = List.copyOf(ids);
         this.leaders = leaders;
+        this.causes = causes;
         this.verdict = verdict;
     }
 
@@ -29,6 +31,10 @@ public final class CheckIds extends AbstractList<String> implements RandomAccess
     /** Empty unless the list is that of a verification. */
     public static Optional<Verdict> verdict(List<String> ids) {
         return ids instanceof CheckIds own ? own.verdict : Optional.empty();
+    }
+
+    public static RootCauses causes(List<String> ids) {
+        return ids instanceof CheckIds own ? own.causes : RootCauses.UNKNOWN;
     }
 
     @Override

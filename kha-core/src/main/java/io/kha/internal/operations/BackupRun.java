@@ -23,6 +23,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.EtcdAlarms;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.identity.History;
@@ -205,6 +206,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             reads.addAll(History.READS);
             if (cluster.etcdMembers().contains(host)) {
                 reads.addAll(RestoreProgress.READS);
+                reads.addAll(StartFault.reads(cluster));
                 if (logs) {
                     reads.add(SurvivingMembers.log(cluster));
                 }

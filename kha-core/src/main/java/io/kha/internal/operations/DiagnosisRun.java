@@ -65,7 +65,9 @@ public record DiagnosisRun(
                 cluster, files(missing), checks, parts, all -> Verification.explained(all, cluster, checks));
         var report = found.report();
         var documents = new LinkedHashMap<String, String>();
-        documents.put("findings.txt", report.toString());
+        // The report only counts consequences, and whoever reads the archive cannot verify again.
+        var all = report.findings().stream().map(finding -> "\n  " + finding).collect(Collectors.joining());
+        documents.put("findings.txt", report + (all.isEmpty() ? "" : "\n\nall findings:" + all));
         documents.put("status.txt", found.status().toString());
         documents.put("status.json", found.status().toJson());
         failure.ifPresent(last -> documents.put("failure.txt", last.message()));

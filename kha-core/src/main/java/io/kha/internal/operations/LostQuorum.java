@@ -31,13 +31,14 @@ final class LostQuorum {
         if (following.isEmpty() || symptoms.stream().noneMatch(symptom -> symptom.is(cause))) {
             return symptoms;
         }
+        int count = symptoms.stream().filter(follows).mapToInt(Symptom::weight).sum();
         var more = "; this may also explain what these checks found: " + following;
         return symptoms.stream()
                 .filter(follows.negate())
                 .map(symptom -> symptom.is(cause)
                         ? symptom.worded(
                                 symptom.finding().what() + more,
-                                symptom.finding().remedy())
+                                symptom.finding().remedy()).explaining(count)
                         : symptom)
                 .toList();
     }

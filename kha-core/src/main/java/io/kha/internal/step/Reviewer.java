@@ -38,6 +38,7 @@ public interface Reviewer {
 
     /** In the order in which a plan lists its problems. */
     enum Topic {
+        ROOT_CAUSE,
         NEWER_KHA,
         FILES_TO_SEND,
         ROTATION,

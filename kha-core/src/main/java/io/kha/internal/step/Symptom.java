@@ -1,6 +1,7 @@
 package io.kha.internal.step;
 
 import io.kha.Finding;
+import io.kha.internal.step.Brief.Rank;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -10,7 +11,7 @@ import java.util.function.Predicate;
  *
  * @param cause names what other checks may have met too, and a report tells once; empty for none
  */
-public record Symptom(Finding finding, Sign sign, String cause) {
+public record Symptom(Finding finding, Sign sign, String cause, Brief brief) {
     public enum Sign {
         NONE,
         /** The cluster only differs from its definition, which says nothing of how well it works. */
@@ -23,6 +24,14 @@ public record Symptom(Finding finding, Sign sign, String cause) {
         NO_QUORUM,
         /** An etcd without a quorum would be cause enough. */
         NEEDS_QUORUM
+    }
+
+    public Symptom(Finding finding, Sign sign, String cause) {
+        this(finding, sign, cause, Brief.of(finding));
+    }
+
+    public Symptom(Finding finding) {
+        this(finding, Sign.NONE);
     }
 
     public Symptom(Finding finding, Sign sign) {
@@ -76,6 +85,29 @@ public record Symptom(Finding finding, Sign sign, String cause) {
     }
 
     public Symptom worded(String what, String remedy) {
-        return new Symptom(new Finding(finding.severity(), finding.check(), finding.host(), what, remedy), sign, cause);
+        return new Symptom(new Finding(finding.severity(), finding.check(), finding.host(), what, remedy), sign, cause, brief);
+    }
+
+    /** Marks this as a root cause, whose own words are short enough for the top of a report. */
+    public Symptom root(Rank rank) {
+        return root(rank, brief.cause(), brief.next());
+    }
+
+    public Symptom root(Rank rank, String what, String next) {
+        return root(rank, brief.hosts(), what, next);
+    }
+
+    public Symptom root(Rank rank, List<String> hosts, String what, String next) {
+        return new Symptom(finding, sign, cause, new Brief(rank, hosts, what, next, brief.detail(), brief.consequences()));
+    }
+
+    /** Counts more consequences. */
+    public Symptom explaining(int more) {
+        return new Symptom(finding, sign, cause, brief.explaining(more));
+    }
+
+    /** What this adds to the consequences of its own cause. */
+    public int weight() {
+        return 1 + brief.consequences();
     }
 }

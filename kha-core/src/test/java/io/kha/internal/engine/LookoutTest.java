@@ -252,7 +252,7 @@ class LookoutTest implements Transport {
         @Override
         public Reply execute(Batch batch, Watch watch) throws InterruptedException {
             if (batch.ops().isEmpty()) {
-                return batch.reads().stream().anyMatch(LastErrors::is)
+                return batch.reads().size() == 1 && LastErrors.is(batch.reads().get(0))
                         ? logged((Read.Command) batch.reads().get(0))
                         : simulated.execute(batch, watch);
             }

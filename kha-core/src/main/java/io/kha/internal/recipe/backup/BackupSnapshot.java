@@ -15,6 +15,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -97,7 +98,10 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                 .orElseThrow(() -> new KhaException(knownCause
                         .get()
                         .orElseGet(() -> "no member of etcd is healthy, so a backup could be out of date: "
-                                + SurvivingMembers.remedy(fleet))));
+                                + SurvivingMembers.repair(fleet)
+                                        .map(repair -> repair + "; or save a member's data as it is, with "
+                                                + Remedy.BACKUP_FROM.in(fleet, SurvivingMembers.of(fleet).get(0)))
+                                        .orElseGet(() -> SurvivingMembers.recovery(fleet)))));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.binaries;
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
@@ -44,7 +45,8 @@ public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
                                     host.name(),
                                     program + " is " + state,
                                     "read `journalctl -u " + program + "` on the host; an apply starts a stopped unit"),
-                            follows ? Sign.NEEDS_QUORUM : Sign.NONE));
+                            follows ? Sign.NEEDS_QUORUM : Sign.NONE)
+                            .root(program == UnitProgram.KUBELET ? Rank.KUBELET : Rank.COMPONENT));
                 } else if (!unit.enabled().equals("enabled")) {
                     findings.add(new Symptom(
                             warning(host.name(), program + " would not start at boot", "apply a plan"), Sign.NONE));

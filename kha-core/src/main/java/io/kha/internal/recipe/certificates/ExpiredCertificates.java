@@ -5,6 +5,7 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
 import java.util.List;
@@ -49,14 +50,17 @@ public final class ExpiredCertificates {
                                 "the cause may be the expired certificates that " + CertificatesCheck.ID + " reports: "
                                         + CertificatesCheck.renewal(cluster) + " first, then verify again")
                         : symptom);
-        return Stream.concat(Stream.of(new Symptom(merged(), Sign.EXPIRED)), others)
+        var what = expired.size() == 1 ? expired.get(0).what() : expired.size() + " certificates have expired";
+        var root = new Symptom(merged(), Sign.EXPIRED).root(Rank.CERTIFICATE, hosts, what, CertificatesCheck.renewal(cluster));
+        return Stream.concat(Stream.of(root), others)
                 .toList();
     }
 
     public boolean mayCause(Symptom symptom) {
         return !symptom.is(Sign.EXPIRED)
                 && (central || hosts.contains(symptom.finding().host()))
-                && dependent.test(symptom.finding());
+                && (dependent.test(symptom.finding())
+                        || (symptom.brief().rank() == Rank.KUBELET && hosts.contains(symptom.finding().host())));
     }
 
     private Finding merged() {

@@ -15,10 +15,13 @@ import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.IdentityCheck;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
@@ -49,7 +52,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        return Lists.concat(EtcdUndivided.readsOf(member), EtcdData.reads(scope.cluster()));
+        return Lists.concat(EtcdUndivided.readsOf(member), StartFault.reads(scope.cluster()));
     }
 
     @Override
@@ -60,7 +63,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                             "",
                             "the cluster has not been built: no host has etcd's data or is a node",
                             "apply a plan first"),
-                    Sign.UNBUILT)));
+                    Sign.UNBUILT).root(Rank.OPERATION)));
         }
         var divided = EtcdUndivided.refusal(fleet);
         if (divided.isPresent()) { // what they say of leaders and of each other would only mislead
@@ -117,7 +120,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
             findings.addAll(0, dataless);
             unhealthy.forEach((host, cause) -> findings.add(error(
                     host,
-                    "the member is not healthy: " + cause,
+                    "the member is not healthy: " + cause + fault(host, fleet).map(it -> "; " + it.what()).orElse(""),
                     "apply a plan to start the member, or read its log on the host")));
         }
         if (leaders.size() > 1) {
@@ -127,7 +130,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                     "verify again; if the error stays, check the network between the members"));
         }
         findings.addAll(alarms.findings(ID));
-        var symptoms = new ArrayList<>(Symptom.in(findings));
+        var symptoms = new ArrayList<Symptom>();
+        findings.forEach(it -> symptoms.add(ranked(it, unhealthy.containsKey(it.host()), fleet)));
         symptoms.replaceAll(it -> leaving.contains(it.finding()) ? new Symptom(it.finding(), Sign.DIFFERS) : it);
         if (healthy > 0 || !otherData) {
             var members = fleet.cluster().etcdMembers();
@@ -141,14 +145,63 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
             var lost = healthy == 0 && !(unhealthy.isEmpty() && dataless.isEmpty());
             margin(healthy, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))
                     .map(found ->
-                            lost ? lost(found, dataless, unhealthy, silent) : error(host, found.what(), found.remedy()))
-                    .ifPresent(finding -> symptoms.add(new Symptom(finding, sign)));
+                            lost ? lost(found, dataless, unhealthy, fleet) : error(host, found.what(), found.remedy()))
+                    .map(finding -> new Symptom(finding, sign))
+                    .map(it -> it.is(Sign.NO_QUORUM) ? withCause(it, dataless, fleet) : it)
+                    .ifPresent(symptoms::add);
         }
         return Symptom.findings(symptoms);
     }
 
+    private static Optional<StartFault> fault(String member, Fleet fleet) {
+        return StartFault.ofMember(fleet.seen(fleet.cluster().host(member)), fleet);
+    }
+
+    private static Symptom ranked(Finding finding, boolean down, Fleet fleet) {
+        var symptom = new Symptom(finding).root(Rank.COMPONENT);
+        return down
+                ? fault(finding.host(), fleet)
+                        .map(it -> symptom.root(Rank.COMPONENT, it.what(), it.next(fleet.cluster())))
+                        .orElse(symptom)
+                : symptom;
+    }
+
+    /** Says in short why the quorum is lost. */
+    private static Symptom withCause(Symptom lost, List<Finding> dataless, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var faults = StartFault.ofMembers(fleet);
+        if (!faults.isEmpty() && SurvivingMembers.areEnough(fleet)) {
+            var first = faults.entrySet().iterator().next();
+            return lost.root(Rank.QUORUM, first.getValue(), first.getKey().what(), first.getKey().next(cluster));
+        }
+        if (!dataless.isEmpty()) {
+            return lost.root(
+                    Rank.QUORUM,
+                    dataless.stream().map(Finding::host).toList(),
+                    "etcd's data is not in " + cluster.etcd().dataDir(),
+                    "run `lsblk` there, and mount etcd's disk; if the data is lost, see below");
+        }
+        var silent = Repairs.away(cluster.etcdMembers(), fleet).stream().map(Host::name).toList();
+        var survivors = SurvivingMembers.of(fleet);
+        if (survivors.isEmpty()) { // why no host answers says more, such as a wrong key
+            return lost.root(Rank.COMPONENT);
+        }
+        return SurvivingMembers.areEnough(fleet)
+                ? lost.root(
+                        Rank.QUORUM,
+                        "etcd's members have their data, but form no quorum",
+                        Remedy.APPLY.applied(cluster) + " to start stopped members; if they run, check the network between them")
+                : lost.root(
+                        Rank.QUORUM,
+                        silent,
+                        "no answer, so too few of etcd's members are left",
+                        Remedy.REACH.in(cluster, String.join(", ", silent)) + "; if lost for good, begin with "
+                                + Remedy.BACKUP_FROM.in(cluster, survivors.get(0)));
+    }
+
     /** Adds the state of each member to the finding that none is healthy. */
-    private Finding lost(Finding margin, List<Finding> dataless, Map<String, String> unhealthy, List<Host> silent) {
+    private Finding lost(Finding margin, List<Finding> dataless, Map<String, String> unhealthy, Fleet fleet) {
+        var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         var what = new StringBuilder("etcd has no quorum: " + margin.what());
         dataless.stream()
                 .collect(groupingBy(Finding::what, LinkedHashMap::new, mapping(Finding::host, joining(", "))))
@@ -170,7 +223,9 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                             .map(remedy -> "on " + remedies.get(remedy) + ": " + remedy)
                             .collect(joining("; ")));
         }
-        var start = unhealthy.size() > silent.size()
+        var faults = StartFault.ofMembers(fleet).keySet();
+        boolean stopped = faults.isEmpty() || faults.stream().anyMatch(it -> it.cure() == StartFault.Cure.APPLY);
+        var start = stopped && unhealthy.size() > silent.size()
                 ? "apply a plan to start stopped members, or read the members' logs on the hosts; "
                 : "";
         return error("", what.toString(), start + margin.remedy());

@@ -1,6 +1,8 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Host;
+import io.kha.Problem;
+import io.kha.internal.model.RootCauses;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
@@ -8,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Repairs;
@@ -15,6 +18,7 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -25,7 +29,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Refuses a plan that would wait in vain for a quorum, because half of etcd's members or more are lost. It comes before the steps that start members. */
-public final class EtcdQuorum extends NamedStep implements MaintenanceStep {
+public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Reviewer {
     public EtcdQuorum() {
         super(StepId.ETCD_QUORUM, "enough members are left for a quorum");
     }
@@ -43,6 +47,7 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
+        StartFault.investigate(seen.host(), fleet);
         var silent = Repairs.away(cluster.etcdMembers(), fleet);
         if (silent.isEmpty() && cluster.leaving().isEmpty()) {
             return Decision.satisfied();
@@ -68,7 +73,19 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep {
                         "etcd",
                         "etcd has no quorum without the members " + lost
                                 + ", which do not answer or have no data. Without a quorum, no member can be removed or added",
-                        SurvivingMembers.remedy(fleet));
+                        SurvivingMembers.recovery(fleet));
+    }
+
+    /** Names what keeps members from running, unless an apply cures it. */
+    @Override
+    public Review review() {
+        return new Review(Topic.ROOT_CAUSE, plan -> StartFault.ofMembers(plan.fleet()).entrySet().stream()
+                .filter(it -> it.getKey().cure() != StartFault.Cure.APPLY)
+                .map(it -> Problem.warning(
+                        RootCauses.IN_PLAN,
+                        String.join(", ", it.getValue()) + ": " + it.getKey().what(),
+                        it.getKey().byHand() + ", unless this plan repairs it"))
+                .toList());
     }
 
     /** From 3.5 on, etcd tells its members only with a quorum. Then the files of those who use them tell. */

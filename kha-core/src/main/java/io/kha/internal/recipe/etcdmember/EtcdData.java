@@ -112,7 +112,7 @@ public final class EtcdData {
                 : "etcd has no quorum: " + SurvivingMembers.remedy(fleet);
     }
 
-    private static boolean isWhole(Seen seen, Cluster cluster) {
+    static boolean isWhole(Seen seen, Cluster cluster) {
         return exists(seen, cluster)
                 && !lacksIdentity(seen, cluster)
                 && foreign(seen, cluster).isEmpty();

@@ -6,6 +6,7 @@ import io.kha.KhaException;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
@@ -18,6 +19,8 @@ import io.kha.transport.Read;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The members that still have etcd's data after the quorum is lost, and the way from their disks to a whole cluster. */
@@ -54,6 +57,37 @@ public final class SurvivingMembers {
 
     /** What to do about an etcd without a quorum. */
     public static String remedy(Fleet fleet) {
+        return repair(fleet).orElseGet(() -> recovery(fleet));
+    }
+
+    /** What to do if enough members have their data, and something else keeps them from running. A restore would not cure that. */
+    public static Optional<String> repair(Fleet planned) {
+        var fleet = PlannedFleet.advisory(planned);
+        var faults = StartFault.ofMembers(fleet);
+        if (faults.keySet().stream().allMatch(fault -> fault.cure() == StartFault.Cure.UNKNOWN)
+                || !Known.orElse(() -> areEnough(fleet), false)) {
+            return Optional.empty();
+        }
+        return Optional.of(faults.entrySet().stream()
+                .map(it -> "on " + String.join(", ", it.getValue()) + " " + it.getKey().what() + ": " + it.getKey().byHand())
+                .collect(Collectors.joining(". Also, ", "etcd's data is in place, but ", "")));
+    }
+
+    /** Whether most members answer and have their data. A host that has yet to join does not count. */
+    public static boolean areEnough(Fleet fleet) {
+        int lead = 0;
+        for (var host : fleet.cluster().etcdMembers()) {
+            if (fleet.answers(host) && EtcdData.isWhole(fleet.seen(host), fleet.cluster())) {
+                lead++;
+            } else if (!fleet.answers(host) || fleet.seen(host).file(Notes.ETCD_FORMED).exists()) {
+                lead--;
+            }
+        }
+        return lead > 0;
+    }
+
+    /** What to do if too few members may be left. */
+    public static String recovery(Fleet fleet) {
         var survivors = of(fleet);
         if (survivors.isEmpty()) {
             return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot of "

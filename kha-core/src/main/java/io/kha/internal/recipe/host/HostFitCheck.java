@@ -3,17 +3,21 @@ package io.kha.internal.recipe.host;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.etcdmember.StartFault;
+import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Reports a wrong clock, a full disk, a missing file that a flag names, and files for another processor. */
 public final class HostFitCheck extends NamedCheck {
+    private static final String REFUSED = ", so plans refuse the host";
+
     public HostFitCheck() {
         super("host/fit", Cluster::hosts);
     }
@@ -32,18 +36,25 @@ public final class HostFitCheck extends NamedCheck {
         var files = hosts.stream()
                 .flatMap(host -> FlagFiles.missing(fleet.seen(host), fleet.cluster(), path -> false).stream())
                 .map(problem -> error(problem.where(), problem.what(), problem.remedy()));
-        var unfit = hosts.stream()
-                .map(fleet::seen)
-                .flatMap(seen ->
-                        Stream.of(HostFacts.clock(seen), DiskSpace.ofSystem(seen), HostMachine.finding(seen, fleet)))
-                .flatMap(Optional::stream)
-                .map(Decision.Refused.class::cast)
-                .map(refusal ->
-                        error(refusal.where(), refusal.what() + ", so plans refuse the host", refusal.remedy()));
-        var full = hosts.stream()
-                .flatMap(host -> DiskSpace.ofPrograms(fleet.seen(host), fleet.cluster()).stream())
-                .map(Decision.Refused.class::cast)
-                .map(disk -> error(disk.where(), disk.what(), disk.remedy()));
-        return Stream.of(unfit, full, files).flatMap(each -> each).toList();
+        var found = new ArrayList<Symptom>();
+        for (var host : hosts) {
+            var seen = fleet.seen(host);
+            HostFacts.clock(seen).ifPresent(clock -> found.add(symptom(clock, REFUSED)));
+            DiskSpace.ofSystem(seen).ifPresent(disk -> found.add(full(disk, REFUSED)));
+            HostMachine.finding(seen, fleet).ifPresent(machine -> found.add(symptom(machine, REFUSED)));
+            DiskSpace.ofPrograms(seen, fleet.cluster()).forEach(disk -> found.add(full(disk, "")));
+        }
+        files.forEach(file -> found.add(new Symptom(file).root(Rank.SETTING)));
+        return Symptom.findings(found);
+    }
+
+    private Symptom full(Decision disk, String effect) {
+        var what = "the disk is full: " + ((Decision.Refused) disk).what();
+        return symptom(disk, effect).root(Rank.DISK, what, StartFault.FREE_SPACE);
+    }
+
+    private Symptom symptom(Decision decision, String effect) {
+        var refusal = (Decision.Refused) decision;
+        return new Symptom(error(refusal.where(), refusal.what() + effect, refusal.remedy()));
     }
 }

@@ -2,11 +2,16 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Finding;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.host.Swap;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,8 +20,9 @@ import io.kha.transport.Engine;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Names the two most frequent reasons for which a kubelet does not start: swap, and another cgroup driver than the runtime's. */
+/** Reports a kubelet or a runtime that does not run, and the two most frequent reasons: swap, and another cgroup driver than the runtime's. */
 public final class KubeletCheck extends NamedCheck {
     public KubeletCheck() {
         super("kubelet/starts", Where::nodes);
@@ -24,28 +30,45 @@ public final class KubeletCheck extends NamedCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(List.of(Swap.ACTIVE, Roles.KUBELET), KubeletDriver.reads(scope.cluster()));
+        return Lists.concat(List.of(Swap.ACTIVE, Roles.KUBELET), KubeletDriver.reads(scope.cluster()), StartFault.nodeReads(scope.cluster()));
     }
 
     @Override
     public List<Finding> findings(Fleet fleet) {
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<Symptom>();
         for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
             var seen = fleet.seen(node);
             if (!seen.get(Roles.KUBELET).exists()) {
                 continue; // not a node yet
             }
+            var settings = new ArrayList<Finding>();
             if (Swap.hinders(fleet.cluster(), node)
                     && seen.get(Swap.ACTIVE).out().lines().count() > 1) {
-                findings.add(error(
+                settings.add(error(
                         node.name(),
                         "swap is on, so the kubelet does not start",
                         "apply a plan, which turns swap off"));
             }
             KubeletDriver.other(seen, fleet.cluster())
-                    .ifPresent(own -> findings.add(driver(seen, own, fleet.cluster())));
+                    .ifPresent(own -> settings.add(driver(seen, own, fleet.cluster())));
+            settings.forEach(it -> findings.add(new Symptom(it).root(Rank.SETTING)));
+            if (settings.isEmpty() && !isHeldBack(seen, fleet)) {
+                stopped(seen, fleet.cluster()).ifPresent(findings::add);
+            }
         }
-        return findings;
+        return Symptom.findings(findings);
+    }
+
+    /** kha keeps the kubelet from starting a stacked member without its data, and etcd's check reports that. */
+    private static boolean isHeldBack(Seen seen, Fleet fleet) {
+        return fleet.cluster().etcd().isStacked()
+                && Known.orEmpty(() -> EtcdData.trouble(seen, fleet)).isPresent();
+    }
+
+    /** In a cluster from binaries, the check of all units reports the kubelet. */
+    private Optional<Symptom> stopped(Seen seen, Cluster cluster) {
+        var fault = cluster.binaries().isEmpty() ? StartFault.ofNode(seen, cluster) : StartFault.ofRuntime(seen, cluster);
+        return fault.map(it -> new Symptom(error(seen.host().name(), it.what(), it.next(cluster))).root(it.rank()));
     }
 
     private Finding driver(Seen seen, String own, Cluster cluster) {

@@ -8,10 +8,12 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -39,9 +41,10 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
 
     @Override
     public List<Finding> findings(Fleet fleet) {
-        return problem(fleet).stream()
+        return Symptom.findings(problem(fleet).stream()
                 .map(found -> new Finding(Finding.Severity.ERROR, id(), "", found.what(), found.remedy()))
-                .toList();
+                .map(finding -> new Symptom(finding).root(Rank.OPERATION))
+                .toList());
     }
 
     /** Whether a plan's hosts show a restore that an ordinary plan can finish, by {@link Restore#finishing}. */

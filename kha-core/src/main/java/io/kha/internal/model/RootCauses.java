@@ -1,0 +1,160 @@
+package io.kha.internal.model;
+
+import io.kha.Finding;
+import io.kha.Finding.Severity;
+import io.kha.Host;
+import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** The findings of a report as people read them: root causes first, consequences counted, and equal ones once. Immutable. */
+public final class RootCauses {
+    /** For a report that knows nothing about causes. */
+    public static final RootCauses UNKNOWN = new RootCauses(List.of(), List.of(), List.of(), List.of());
+
+    /** The place of a plan's warning that names a root cause. */
+    public static final String IN_PLAN = "cause";
+
+    private static final int SHORT = 150;
+    private static final int LONG = 240;
+    private static final int NAMED = 10;
+
+    private final Map<Finding, Symptom> known = new HashMap<>();
+    private final Map<String, String> addresses = new HashMap<>();
+    private final List<String> central;
+    private final List<String> dependent;
+
+    /**
+     * @param central the masters and etcd's members
+     * @param dependent the ids of the checks that look at what runs, and so find consequences
+     */
+    public RootCauses(List<Symptom> symptoms, List<Host> hosts, List<Host> central, List<String> dependent) {
+        symptoms.forEach(symptom -> known.put(symptom.finding(), symptom));
+        hosts.forEach(host -> addresses.put(host.name(), host.address()));
+        this.central = Lists.with(central, Fleet.API).stream().map(Host::name).toList();
+        this.dependent = List.copyOf(dependent);
+    }
+
+    /** The lines below a report's first. */
+    public List<String> lines(List<Finding> findings) {
+        var shown = folded(findings);
+        var lines = new ArrayList<String>();
+        if (!addresses.isEmpty() && !shown.isEmpty() && isError(shown.get(0))) {
+            var first = shown.get(0).brief();
+            var hosts = shown.stream()
+                    .map(Symptom::brief)
+                    .filter(other -> other.cause().equals(first.cause()))
+                    .flatMap(other -> other.hosts().stream())
+                    .distinct()
+                    .toList();
+            lines.add("cause: " + (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + shortened(first.cause()));
+            lines.add("next: " + (first.next().length() > LONG ? "follow the remedy of the first error below" : first.next()));
+        }
+        Lists.grouped(shown, this::onAnyHost).forEach((common, equal) -> lines.add(line(common, equal)));
+        return lines;
+    }
+
+    private List<Symptom> folded(List<Finding> findings) {
+        var ordered = findings.stream()
+                .map(finding -> known.getOrDefault(finding, new Symptom(finding)))
+                .sorted(Comparator.comparingInt(this::urgency).thenComparing(it -> it.brief().rank()))
+                .toList();
+        var shown = new ArrayList<Symptom>();
+        for (var symptom : ordered) {
+            IntStream.range(0, shown.size())
+                    .filter(at -> explains(shown.get(at), symptom))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            at -> shown.set(at, shown.get(at).explaining(symptom.weight())), () -> shown.add(symptom));
+        }
+        return shown;
+    }
+
+    /** What is wrong with the control plane comes before what is wrong with a worker. */
+    private int urgency(Symptom symptom) {
+        if (!isError(symptom)) {
+            return symptom.is(Sign.DIFFERS) ? 5 : 4;
+        }
+        if (symptom.brief().rank() != Rank.NONE || symptom.is(Sign.NEEDS_QUORUM)) {
+            var hosts = symptom.brief().hosts();
+            return hosts.isEmpty() || !Collections.disjoint(hosts, central) ? 0 : 1;
+        }
+        return symptom.is(Sign.DIFFERS) ? 3 : 2;
+    }
+
+    private boolean explains(Symptom root, Symptom other) {
+        var cause = root.brief();
+        var rank = other.brief().rank();
+        if (cause.rank() == Rank.NONE || cause.rank() == rank || !isError(root) || other.is(Sign.DIFFERS)) {
+            return false;
+        }
+        boolean stopped = rank == Rank.RUNTIME || rank == Rank.KUBELET;
+        boolean follows = stopped || dependent.contains(other.finding().check());
+        var hosts = other.brief().hosts();
+        boolean there = !hosts.isEmpty() && cause.hosts().containsAll(hosts);
+        return switch (cause.rank()) {
+            case OPERATION -> follows;
+            case QUORUM -> false; // it has taken in its consequences, and what is left may be its cause
+            case COMPONENT -> there && other.is(Sign.NEEDS_QUORUM);
+            default -> there && follows;
+        };
+    }
+
+    /** What equal findings of several hosts have in common. */
+    private Finding onAnyHost(Symptom symptom) {
+        var finding = symptom.finding();
+        var host = finding.host();
+        return new Finding(
+                finding.severity(),
+                finding.check(),
+                host.isEmpty() ? "" : "HOST",
+                general(symptom.brief().detail(), host, addresses),
+                general(finding.remedy(), host, addresses));
+    }
+
+    /** A text with placeholders for its host's name and address. */
+    public static String general(String text, String host, Map<String, String> addresses) {
+        var address = addresses.get(host);
+        return address == null ? text : replaced(replaced(text, host, "HOST"), address, "ADDRESS");
+    }
+
+    private static String replaced(String text, String word, String by) {
+        return text.replaceAll("(?<!\\w)" + Pattern.quote(word) + "(?![\\w-])", by);
+    }
+
+    private static String line(Finding common, List<Symptom> equal) {
+        var first = equal.get(0);
+        var hosts = equal.stream().map(it -> it.finding().host()).distinct().toList();
+        var where = hosts.size() > NAMED ? Lists.few(hosts) : String.join(", ", hosts);
+        int count = equal.stream().mapToInt(it -> it.brief().consequences()).sum();
+        var what = hosts.size() == 1 ? first.brief().detail() : common.what();
+        var remedy = hosts.size() == 1 ? first.finding().remedy() : common.remedy();
+        // Nobody would find a remedy at the end of several lines of text.
+        return common.severity() + " " + (common.check() + " " + where).strip() + ": " + what
+                + (what.length() > LONG || remedy.length() > 2 * SHORT ? ":\n    " : ": ") + remedy
+                + (count == 0 ? "" : " (and " + count + (count == 1 ? " consequence)" : " consequences)"));
+    }
+
+    /** Leaves out the middle: the start of an error says what failed, and its end why. */
+    private static String shortened(String text) {
+        if (text.length() <= SHORT) {
+            return text;
+        }
+        return text.substring(0, SHORT / 3).replaceFirst(" \\S*$", "") + " ... "
+                + text.substring(text.length() - 2 * SHORT / 3 + 5).replaceFirst("^\\S* ", "");
+    }
+
+    private static boolean isError(Symptom symptom) {
+        return symptom.finding().severity() == Severity.ERROR;
+    }
+}

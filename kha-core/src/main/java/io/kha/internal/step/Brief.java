@@ -1,0 +1,47 @@
+package io.kha.internal.step;
+
+import io.kha.Finding;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * A finding as people read it. Programs get the finding itself, which lists its consequences.
+ *
+ * @param hosts where the cause is; none for the whole cluster
+ * @param cause the cause in one short line
+ * @param next what to do first, in one short line
+ * @param detail what was found, without the consequences
+ * @param consequences how many findings and failed checks it explains
+ */
+public record Brief(Rank rank, List<String> hosts, String cause, String next, String detail, int consequences) {
+    /** The kinds of root cause, in the order in which to deal with them. */
+    public enum Rank {
+        /** An unfinished operation, which has stopped things on purpose. */
+        OPERATION,
+        QUORUM,
+        CERTIFICATE,
+        SILENT,
+        DISK,
+        /** A file or a setting of the host keeps a component from starting. */
+        SETTING,
+        RUNTIME,
+        KUBELET,
+        /** A component of the control plane fails. */
+        COMPONENT,
+        /** Not known to cause anything else. */
+        NONE
+    }
+
+    static Brief of(Finding finding) {
+        var hosts = finding.host().isEmpty() ? List.<String>of() : List.of(finding.host());
+        return new Brief(Rank.NONE, hosts, finding.what(), finding.remedy(), finding.what(), 0);
+    }
+
+    public Brief reworded(UnaryOperator<String> change) {
+        return new Brief(rank, hosts, change.apply(cause), change.apply(next), change.apply(detail), consequences);
+    }
+
+    Brief explaining(int more) {
+        return new Brief(rank, hosts, cause, next, detail, consequences + more);
+    }
+}
