@@ -22,7 +22,7 @@ not stopped, as they only check or wait:
    upgrade/kubelet-flags]
 not stopped, as they answer an event:
   [etcd/defragmented, etcd/writable, hardening/undone, kubeadm/expired, kubelet/certificate-read, kubelet/expired, kubelet/registered,
-   node/files, nodes/roles, repair/ended, settings/address, settings/dropped-files, settings/noted, settings/recovered,
+   node/configs, node/files, node/rewritten, nodes/roles, repair/ended, settings/address, settings/dropped-files, settings/noted, settings/recovered,
    rotation/joined, rotation/keys, stacked/dead-members, upgrade/dead-nodes]
 not stopped on the layout of init, which lacks them:
   [adopt/kube-proxy, adopt/node, binaries/control-plane-set, binaries/expired, binaries/flanneld-set, binaries/node-set, etcd/configured,

@@ -177,6 +177,23 @@ class RecordedPlansTest extends WithRecordedPlans {
     }
 
     @Test
+    void lostFiles() {
+        given(InitLayout::set);
+        fleet.host("m1").delete("/etc/kubernetes/manifests/etcd.yaml");
+        fleet.host("m1").delete("/var/lib/kubelet/pki/kubelet-client-current.pem");
+        List.of("/etc/kubernetes", "/etc/containerd/config.toml", "/var/lib/kubelet/kubeadm-flags.env")
+                .forEach(fleet.host("w1")::delete);
+        apply("files were deleted", kha.plan(cluster));
+    }
+
+    @Test
+    void revertedWorker() {
+        given(c -> InitLayout.set(c.kubernetes("1.33.4")));
+        given(c -> c.kubernetes("1.34.3").maintenance(m -> m.holdWorkers(true)));
+        change("it gets the file that kubeadm needs", c -> c.maintenance(m -> m.holdWorkers(false)));
+    }
+
+    @Test
     void adoption() {
         given(c -> c.etcd(Etcd.stacked()));
         fleet.hosts().forEach(host -> List.of(

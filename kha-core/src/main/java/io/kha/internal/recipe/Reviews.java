@@ -8,6 +8,7 @@ import io.kha.internal.recipe.addons.Purge;
 import io.kha.internal.recipe.addons.RefusedPods;
 import io.kha.internal.recipe.agents.NetworkProblems;
 import io.kha.internal.recipe.drift.LostEdits;
+import io.kha.internal.recipe.drift.DriftReview;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.internal.recipe.host.ClosedPorts;
@@ -44,6 +45,8 @@ public final class Reviews {
             new Review(Topic.REPAIR, RepairReview::problems),
             new Review(Topic.REPAIR, RepairFirst::review),
             new Review(Topic.REPAIR, AddonsReview::keepChangesByHand),
+            new Review(Topic.FILES_OF_FLAGS, DriftReview::shadowed),
+            new Review(Topic.LEFTOVERS, DriftReview::edited),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),
@@ -78,7 +81,7 @@ public final class Reviews {
         // The others judge the definition's edits, which a renewal leaves pending.
         var reviews = new ArrayList<>(
                 RenewalRecipe.is(plan.recipe())
-                        ? List.of(new Review(Topic.DISRUPTION, Outages::warnings))
+                        ? List.of(new Review(Topic.FILES_OF_FLAGS, DriftReview::shadowed), new Review(Topic.DISRUPTION, Outages::warnings))
                         : OF_EVERY_PLAN);
         for (var placement : plan.recipe().placements()) {
             var step = placement.step();

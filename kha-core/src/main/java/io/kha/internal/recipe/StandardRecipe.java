@@ -30,6 +30,8 @@ import io.kha.internal.recipe.certificates.ServingCertificateIssued;
 import io.kha.internal.recipe.certificates.ServingCertificateRead;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.components.UnitsRestarted;
+import io.kha.internal.recipe.drift.ConfigsRewritten;
+import io.kha.internal.recipe.drift.FilesRewritten;
 import io.kha.internal.recipe.endpoint.AbsentProxiesNoted;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.endpoint.NginxRuns;
@@ -241,6 +243,7 @@ public final class StandardRecipe {
     /** What forbids the work is found while the cluster is as it was. */
     private Checked checks(Done adopted) {
         steps.on(NODES, new NodeFilesWhole()); // the checks would judge the cluster by what a power cut has left
+        steps.on(NODES, new ConfigsRewritten());
         steps.on(Where.whileLeaving(MASTERS), new ClusterStays());
         steps.on(MEMBERS, new RestoreFinished());
         steps.on(theApi, Drains.allowed(Drains.ALL));
@@ -297,6 +300,7 @@ public final class StandardRecipe {
         steps.on(KUBEADM_NODES, new KubeletDriver());
         steps.on(Where.kubeadm(PoolFieldsPlaced::nodes), new PoolFieldsPlaced());
         steps.on(Where.kubeadm(KubeletFlags::nodes), new KubeletFlags());
+        steps.on(KubeletExpired::nodes, new FilesRewritten(false)).after(keys.authorities());
         steps.on(KubeadmRenewed::masters, new KubeadmExpired());
         steps.on(ServingCertificate::nodes, new ServingCertificateIssued()).after(keys.authorities());
         steps.on(KubeletExpired::nodes, new KubeletExpired()).after(keys.authorities());

@@ -38,6 +38,14 @@ public final class Kubeconfig {
         return Secret.of(Yaml.write(document(cluster, server, ca, user, shown)));
     }
 
+    /** The kubeconfig of a kubelet that has its certificate and key in a file. */
+    public static String ofKubelet(Cluster cluster, String ca, String file) {
+        var shown = new Tree().set("client-certificate", file).set("client-key", file);
+        var server = "https://" + cluster.endpoint().hostPort();
+        // Scripts edit these values as kubeadm writes them, without quotes.
+        return Yaml.write(document("default-cluster", server, ca, "default-auth", shown)).replace("\"", "");
+    }
+
     /** The CA certificate in a kubeconfig, in PEM form; empty if there is none. */
     public static Optional<String> authority(Secret kubeconfig) {
         var data = AUTHORITY.matcher(kubeconfig.revealText());

@@ -143,6 +143,10 @@
   steps: [kubeadm/init, kubeadm/join, kubeadm/join-control-plane, kubeadm/join-stacked, node/files, kubelet/driver]
   ops: [run *kubeadm init *, run *kubeadm join *, script kubeadm-join, script restore-addons, script put-back, write /var/lib/kubelet/*,
     remove /etc/kubernetes/*, remove /var/lib/kubelet/*, remove /var/lib/kha/control-plane, remove /var/lib/kha/node]
+- why: only files are written that are missing or damaged, and the other half of such a certificate's pair
+  steps: [node/configs, node/rewritten, upgrade/control-plane, upgrade/kubelet]
+  ops: [script write-again, script renew-kubelet, write /var/lib/kubelet/*, write /etc/kubernetes/kubelet.conf, write /etc/kubernetes/pki/ca.crt,
+    write /etc/containerd/config.toml]
 - why: a power cut has left the file half written, and the network's plugin makes it again
   steps: [node/files]
   ops: [remove /var/lib/cni/*]

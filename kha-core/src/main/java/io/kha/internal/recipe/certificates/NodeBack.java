@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Waits until a node whose certificates had expired works again. Its Node object proves nothing: after all hosts were off, it still says
+ * Waits until a node whose certificates had expired, or whose files were lost, works again. Its Node object proves nothing: after all hosts were off, it still says
  * Ready.
  */
 public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
@@ -32,7 +32,7 @@ public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
     public NodeBack() {
         super(
                 StepId.KUBELET_REPORTS,
-                "the node works with its new certificates",
+                "the node works again",
                 Lists.with(Roles.reads(), AWAITED.read()));
     }
 
@@ -48,7 +48,7 @@ public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
         }
         ops.add(reports(host));
         ops.add(new Op.Remove(AWAITED.read().path()));
-        return Decision.change("certificates of the node had expired", ops);
+        return Decision.change("the node has new certificates or files", ops);
     }
 
     /** Waits at the server of the kubelet's kubeconfig: a new endpoint of the definition comes later. */

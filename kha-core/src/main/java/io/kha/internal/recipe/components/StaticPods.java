@@ -23,6 +23,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.AcceptedSettings;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
+import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitProgram;
@@ -45,6 +46,8 @@ import java.util.regex.Pattern;
 
 /** The programs of kubeadm's control plane, which the kubelet runs. Each script restarts them by {@code replace_pod} of restarts.sh. */
 public record StaticPods(Cluster cluster) implements Components {
+    public static final String INSTANCE_CONFIG = "/var/lib/kubelet/instance-config.yaml";
+
     /** Tells the script {@code renew} to wait for nothing. */
     private static final String AT_ONCE = "at-once";
 
@@ -231,6 +234,7 @@ public record StaticPods(Cluster cluster) implements Components {
         var ops = new ArrayList<Op>();
         if (!Roles.isMaster(seen) && hasOtherKubelet(seen, fleet)) {
             ops.addAll(withoutLostFlags(seen));
+            ops.addAll(withInstanceConfig(seen, cluster));
             ops.addAll(upgrade(seen.host(), cluster, false, Map.of()));
         }
         ops.addAll(newKubelet(seen, fleet));
@@ -249,6 +253,18 @@ public record StaticPods(Cluster cluster) implements Components {
                 : Settled.unlessPending(() -> seen.text(path)).orElse("");
         var kept = text.replaceAll(" ?--(" + String.join("|", lost) + ")=[^\\s\"]*", "");
         return kept.equals(text) ? List.of() : List.of(NeededOps.rewritten(seen, path, kept));
+    }
+
+    /** kubeadm needs this file or an annotation that its upgrade removes. A host that was reverted to a snapshot has neither. */
+    public static List<Op> withInstanceConfig(Seen seen, Cluster cluster) {
+        return Release.of(cluster).writesInstanceConfig() && !seen.file(INSTANCE_CONFIG).exists()
+                ? List.of(instanceConfig(cluster))
+                : List.of();
+    }
+
+    public static Op instanceConfig(Cluster cluster) {
+        var text = "containerRuntimeEndpoint: \"" + cluster.runtime().criSocket(cluster.kubernetes()) + "\"\n";
+        return NeededOps.written(INSTANCE_CONFIG, HardenedFiles.mode(cluster), Content.of(text));
     }
 
     /** The operations that replace the kubelet of a node; none if the node has the wanted one, or is held. */

@@ -4,6 +4,7 @@ import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -12,7 +13,7 @@ import java.util.List;
 
 /** Reports the files of nodes that are missing, edited by hand, or not in force. */
 public final class DriftCheck extends NamedCheck {
-    private static final List<Comparison> COMPARISONS = List.of(new EditsByHand());
+    private static final List<Comparison> COMPARISONS = List.of(new LostFiles(), new RuntimeConfig(), new Credentials(), new RunningFlags(), new OwnFiles(), new EditsByHand());
 
     public DriftCheck() {
         super("node/drift", Where::nodes);
@@ -27,18 +28,19 @@ public final class DriftCheck extends NamedCheck {
 
     @Override
     public List<Finding> findings(Fleet fleet) {
-        return fleet.answering(hosts(fleet.cluster())).stream()
-                .map(fleet::seen)
-                .filter(Roles::isNode)
-                .flatMap(seen -> COMPARISONS.stream()
-                        .flatMap(comparison -> comparison.drift(seen, fleet).stream())
-                        .map(drift -> finding(seen.host().name(), drift)))
-                .toList();
+        var found = new ArrayList<Symptom>();
+        for (var host : fleet.answering(hosts(fleet.cluster()))) {
+            var seen = fleet.seen(host);
+            if (Roles.isNode(seen) || ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
+                COMPARISONS.forEach(each -> each.drift(seen, fleet).forEach(drift -> found.add(symptom(host.name(), drift))));
+            }
+        }
+        return Symptom.findings(found);
     }
 
-    private Finding finding(String host, Drift drift) {
+    private Symptom symptom(String host, Drift drift) {
         return drift.kind() == Drift.Kind.BROKEN
-                ? error(host, drift.sentence(), drift.remedy())
-                : warning(host, drift.sentence(), drift.remedy());
+                ? new Symptom(error(host, drift.sentence(), drift.remedy()), Symptom.Sign.NONE)
+                : new Symptom(warning(host, drift.sentence(), drift.remedy()), Symptom.Sign.DIFFERS);
     }
 }

@@ -54,6 +54,12 @@ public final class EtcdData {
                 || cluster.etcd().isStacked() && !seen.get(StackedEtcd.MANIFEST).exists()) {
             return Optional.empty();
         }
+        return troubleAtStart(seen, fleet);
+    }
+
+    /** The same for a member that is about to start. */
+    public static Optional<Decision.Refused> troubleAtStart(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         var folder = cluster.etcd().dataDir();
         if (!exists(seen, cluster)) {
             return Optional.of(missing(seen, fleet));

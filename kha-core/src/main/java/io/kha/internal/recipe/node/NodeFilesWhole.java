@@ -65,7 +65,7 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
                     .out()
                     .lines()
                     .map(line -> line.split(" ", 2))
-                    .filter(words -> words.length == 2)
+                    .filter(words -> words.length == 2 && !words[0].equals("copy"))
                     .forEach(words -> (words[0].equals("whole") ? found.whole : found.damaged).add(words[1]));
             return found;
         }

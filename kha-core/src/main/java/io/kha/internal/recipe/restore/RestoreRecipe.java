@@ -11,6 +11,7 @@ import io.kha.internal.recipe.backup.TimerSet;
 import io.kha.internal.recipe.backup.TimerTried;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.drift.FilesRewritten;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
 import io.kha.internal.recipe.host.HostClaim;
@@ -139,6 +140,7 @@ public final class RestoreRecipe {
                         placement.step() instanceof NamedStep.Restoring own
                                 ? with(placement, own.inRestore())
                                 : placement);
+            case NODE_REWRITTEN -> List.of(with(placement, new FilesRewritten(true)));
             case HOST_FILES -> List.of(with(placement, new HostFilesPlaced(false)));
             case TIMER_SET -> List.of(with(placement, new TimerSet(false)));
             case TIMER_TRIED -> List.of(with(placement, new TimerTried(false)));

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.runtime;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.base.Settled;
@@ -48,6 +49,13 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
 
     public ContainerdPlaced() {
         super(StepId.RUNTIME_PROGRAMS, "containerd and runc are installed");
+    }
+
+    /** The unit and the drop-in of a containerd that kha has sent, by their paths. Needs {@link #hostReads}. */
+    public static Map<String, String> unitFiles(Seen seen, Cluster cluster) {
+        return ContainerdNeed.isFromKha(seen, cluster) && !seen.text(Notes.CONTAINERD).isEmpty()
+                ? Map.of(ContainerdNeed.UNIT, UNIT_TEXT, DigestDropIn.path(SERVICE), DigestDropIn.dropIn(digest(SentPrograms.of(seen))))
+                : Map.of();
     }
 
     @Override

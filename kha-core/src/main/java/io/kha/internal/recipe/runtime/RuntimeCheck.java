@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -48,9 +49,17 @@ public final class RuntimeCheck {
         if (Pending.moveToContainerd(seen, fleet.cluster())) {
             return version(seen, fleet.cluster()); // the node gets kha's configuration
         }
-        return seen.get(Roles.KUBELET).exists() // a node already works with its runtime
-                ? pluginFolder(seen)
+        return seen.get(Roles.KUBELET).exists() // a node already works with its runtime's version
+                ? ofNode(PlannedFleet.advisory(fleet).seen(seen.host())).or(() -> pluginFolder(seen))
                 : disabled(seen).or(() -> version(seen, fleet.cluster())).or(() -> pluginFolder(seen));
+    }
+
+    /** The file counts, also while containerd still runs with an earlier one. */
+    public static Optional<Decision> ofNode(Seen seen) {
+        return disabled(seen, seen.text(ContainerdConfig.PATH))
+                .map(Decision.Refused.class::cast)
+                .map(it -> Decision.refused(it.where(), it.what(),
+                        "put the node's earlier file back, or copy that of a node like it; or " + it.remedy()));
     }
 
     private static Optional<Decision> docker(Seen seen) {
@@ -66,7 +75,10 @@ public final class RuntimeCheck {
 
     /** Refuses a containerd whose cri plugin is disabled, as in Docker's own package of containerd. */
     private static Optional<Decision> disabled(Seen seen) {
-        var file = HostFiles.of(seen).getOrDefault(ContainerdConfig.PATH, "");
+        return disabled(seen, HostFiles.of(seen).getOrDefault(ContainerdConfig.PATH, ""));
+    }
+
+    private static Optional<Decision> disabled(Seen seen, String file) {
         var said = seen.get(CONTAINERD);
         var inFile = DISABLED.matcher(file);
         var inAll = DISABLED.matcher(said.ok() ? said.out() : file);
@@ -200,7 +212,7 @@ public final class RuntimeCheck {
     }
 
     /** Refuses a containerd that looks for CNI plugins in another folder. With Docker the kubelet finds them. */
-    private static Optional<Decision> pluginFolder(Seen seen) {
+    public static Optional<Decision> pluginFolder(Seen seen) {
         var all = LOOKED_IN
                 .matcher(configured(seen, LOOKED_IN))
                 .results()

@@ -104,6 +104,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         if (first && dropsDriver(cluster)) {
             work.add(HostScript.of("forget-cgroup-driver").attached(Duration.ofMinutes(3), Map.of()));
         }
+        work.addAll(StaticPods.withInstanceConfig(seen, cluster));
         work.addAll(StaticPods.upgrade(seen.host(), cluster, first, ApiLists.disturbedAnd(changed)));
         ops.addAll(Components.inTurn(Pending.UPGRADE, work, seen, fleet));
         return Decision.change(reason.get(), ops);

@@ -49,10 +49,18 @@ public final class StaticPods {
                 .collect(Collectors.joining());
     }
 
+    /** What kha's {@code pod-processes} prints. */
+    public String commandLines(SimulatedHost host) {
+        return launches(host).stream().map(pod -> String.join("\t", pod.argv()) + "\n").collect(Collectors.joining());
+    }
+
+    /** Of two files that define a pod, the later one counts, as a copy does on a real host. */
     List<Launch> defined(SimulatedHost host) {
-        return texts(host)
-                .flatMap(text -> read.computeIfAbsent(text, StaticPods::parse).stream())
-                .toList();
+        var pods = new LinkedHashMap<String, List<Launch>>();
+        texts(host).map(text -> read.computeIfAbsent(text, StaticPods::parse))
+                .filter(containers -> !containers.isEmpty())
+                .forEach(containers -> pods.put(containers.get(0).name(), containers));
+        return pods.values().stream().flatMap(List::stream).toList();
     }
 
     /** The manifest of the pod with this name. Do not change it. */
@@ -67,7 +75,7 @@ public final class StaticPods {
 
     private static Stream<String> texts(SimulatedHost host) {
         return host.below(FOLDER).stream()
-                .filter(path -> path.endsWith(".yaml"))
+                .filter(path -> path.lastIndexOf('/') == FOLDER.length() && !path.contains("/."))
                 .map(host::text);
     }
 

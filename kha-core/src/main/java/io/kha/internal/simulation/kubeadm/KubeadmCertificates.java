@@ -61,6 +61,12 @@ public record KubeadmCertificates(SimulatedHost host) {
                 .forEach(name -> write(name, pair(name)));
     }
 
+    /** Creates a certificate with its key anew. */
+    public void issue(String path) {
+        var name = path.replace(Trust.PKI, "").replace(".crt", "");
+        write(name, PAIRS.contains(name) ? pair(name) : Trust.issue(host, ClientCertificates.client(host.name(), ""), "etcd/ca"));
+    }
+
     /** Creates the certificates and keys for a stacked etcd anew. */
     public void etcd() {
         List.of("etcd/server", "etcd/peer", "apiserver-etcd-client")

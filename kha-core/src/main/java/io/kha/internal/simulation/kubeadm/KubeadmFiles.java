@@ -1,12 +1,17 @@
 package io.kha.internal.simulation.kubeadm;
 
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.render.Patches;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.Files;
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.kubernetes.Kubelet;
+import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +34,33 @@ public record KubeadmFiles(SimulatedHost host) {
                         : path.replace(COPY, "").matches(KUBEADMS + "|.*/kubelet-client-current\\.pem")
                                 ? "whole " + path + "\n"
                                 : "")
-                .collect(Collectors.joining());
+                .collect(Collectors.joining("", "", copies()));
+    }
+
+    private String copies() {
+        var lines = new StringBuilder();
+        for (var path : Lists.concat(host.below(StaticPods.FOLDER), host.below("/root"))) {
+            for (var pod : Patches.TARGETS) {
+                var manifest = StaticPods.FOLDER + "/" + pod + ".yaml";
+                if (!path.equals(manifest)
+                        && (path.matches(StaticPods.FOLDER + "/[^./][^/]*") || !host.file(manifest).exists())
+                        && host.text(path).replace("\"", "").contains("\n  name: " + pod + "\n")) {
+                    lines.append("copy " + pod + " " + path + "\n");
+                }
+            }
+        }
+        return lines.toString();
+    }
+
+    /** What kha's {@code kubeconfig-fields} prints. A simulated kubelet always has its certificate in a file. */
+    public String kubeconfigFields(String expression) {
+        var pattern = Pattern.compile(expression);
+        return Stream.of("admin", "controller-manager", "scheduler", "kubelet")
+                .map(name -> "/etc/kubernetes/" + name + ".conf")
+                .flatMap(path -> host.text(path).lines()
+                        .flatMap(line -> pattern.matcher(line).results())
+                        .map(found -> path + ":" + found.group() + "\n"))
+                .collect(Collectors.joining("", "", Kubelet.KUBECONFIG + ": client-certificate: " + Kubelet.CERTIFICATE + "\n"));
     }
 
     /** kubeadm uses the kubeconfigs and certificates that it finds. */

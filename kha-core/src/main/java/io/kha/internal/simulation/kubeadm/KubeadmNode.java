@@ -50,7 +50,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
         return new OpFailure(1, "[" + verb + "] " + what + ": timed out waiting for the condition");
     }
 
-    void kubeconfig(String path, String user) {
+    public void kubeconfig(String path, String user) {
         var client = new KubeadmCertificates(host).client(user);
         var trusted = client.equals(ClientCertificates.NONE) // a kubelet has the CAs of the discovery file
                 ? host.text(Trust.PKI + "ca.crt")

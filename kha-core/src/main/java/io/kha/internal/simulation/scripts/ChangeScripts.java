@@ -116,6 +116,30 @@ record ChangeScripts(SimulatedHost host) {
         HostParts.of(host).files.flush();
     }
 
+    /** {@code write-again FILE..} */
+    void writeAgain(byte[] script, List<String> paths) {
+        for (var path : paths) {
+            var name = path.replaceAll(".*/|\\.\\w+$", "");
+            var init = document(script, "InitConfiguration");
+            var node = new KubeadmNode(host, "init", document(script, "ClusterConfiguration"));
+            if (path.endsWith(".crt")) {
+                new KubeadmCertificates(host).issue(path);
+            } else if (path.endsWith(".conf")) {
+                node.kubeconfig(path, name.equals("admin") ? "kubernetes-admin" : "system:kube-" + name);
+                trust(name);
+            } else if (name.equals("etcd")) {
+                patchEtcd(script);
+            } else {
+                node.manifest(name, init.withObject("/localAPIEndpoint"));
+                KubeadmPatches.of(host, init).apply(List.of(name));
+            }
+        }
+        HostParts.of(host).files.flush();
+        if (host.unit("kubelet.service").active().startsWith("activ")) {
+            HostParts.of(host).units.restart("kubelet.service", false);
+        }
+    }
+
     void patchEtcd(byte[] script) {
         new KubeadmEtcd(host, document(script, "ClusterConfiguration")).found();
         KubeadmPatches.of(host, document(script, "InitConfiguration")).apply(List.of("etcd"));

@@ -216,6 +216,12 @@ public final class ClusterPrograms {
         if (argv.indexOf("node-files") == 3) {
             return Program.ok(new KubeadmFiles(host).survey());
         }
+        if (argv.indexOf("kubeconfig-fields") == 3) {
+            return Program.ok(new KubeadmFiles(host).kubeconfigFields(argv.get(4)));
+        }
+        if (argv.indexOf("pod-processes") == 3) {
+            return Program.ok(HostParts.of(host).pods.commandLines(host));
+        }
         if (argv.indexOf("verify-pod") == 3) {
             return ProbePods.describe(host);
         }

@@ -65,6 +65,7 @@ final class HostScripts implements Program {
             case "kubeadm-join" -> {
                 return FleetParts.of(host).runProgram(host, arguments, new byte[0]);
             }
+            case "write-again" -> new ChangeScripts(host).writeAgain(input, arguments);
             case "put-back" -> new KubeadmFiles(host).putBack(arguments);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> new ChangeScripts(host).upgradeAddons(input);

@@ -26,11 +26,15 @@ edit_cluster_info() {
 }
 
 # trusting: prints the expression that gives a kubeconfig the authorities of this host.
-trusting() { echo "s|(certificate-authority-data: )[A-Za-z0-9+/=]+|\\1$(base64 -w0 /etc/kubernetes/pki/ca.crt)|"; }
+trusting() {
+  local ca
+  ca=$(base64 -w0 /etc/kubernetes/pki/ca.crt) && [ -n "$ca" ] || fail '/etc/kubernetes/pki/ca.crt is missing or empty: apply a plan, which writes it again'
+  echo "s|(certificate-authority-data: )[A-Za-z0-9+/=]+|\\1$ca|"
+}
 
 # configured COMMAND..: runs kubeadm with the definition's documents.
 configured() {
-  documents | replace /run/kha-settings.yaml
+  documents | replace /run/kha-settings.yaml || return
   kubeadm "$@" --config /run/kha-settings.yaml
 }
 phase() { configured init phase "$@"; }
@@ -38,10 +42,24 @@ phase() { configured init phase "$@"; }
 pod_of() { grep -osm 1 'pods/[0-9a-f]\{32\}/' "/proc/$(process "$1")/mountinfo"; }
 last_words() { tail -n 3 "$(ls -t /var/log/pods/kube-system_"$1"-*/*/*.log | head -n 1)"; }
 
+# has_flags PROGRAM PROCESS: whether the process has the plain flags of its manifest. The kubelet may run the pod of another file.
+has_flags() {
+  local manifest=/etc/kubernetes/manifests/$1.yaml words line begun=''
+  mapfile -d '' words <"/proc/$2/cmdline" || return
+  while read -r line; do
+    [[ -z $begun || $line = '- '* ]] || break
+    [ "$line" != "- $1" ] || begun=yes
+    [[ -n $begun && $line = '- --'* && $line != *[\$#]* && "${words[*]} " != *"${line#-} "* ]] || continue
+    line=${line#- }
+    echo "it runs without the ${line%%=*} of $manifest: move any copy of that file out of its folder"
+    return 1
+  done <"$manifest"
+}
+
 # replaced PROGRAM POD: whether the program works in another pod than this. A wrong setting ends a program within seconds.
 replaced() {
   local new pod
-  if new=$(process "$1") && pod=$(pod_of "$1") && [ "$pod" != "$2" ]; then
+  if new=$(process "$1") && pod=$(pod_of "$1") && [ "$pod" != "$2" ] && has_flags "$1" "$new"; then
     if [ "$1" = kube-apiserver ]; then as_master get --raw "$readiness"; else sleep 5 && [ -d "/proc/$new" ]; fi && return
   fi
   last_words "$1"

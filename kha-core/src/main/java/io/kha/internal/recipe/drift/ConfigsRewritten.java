@@ -1,0 +1,96 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.certificates.NodeBack;
+import io.kha.internal.recipe.node.NodeFilesWhole;
+import io.kha.internal.recipe.runtime.ContainerdFile;
+import io.kha.internal.recipe.runtime.RuntimeCheck;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes a node's lost kubeconfig and containerd configuration again. Without them later steps would take the host for a new one. */
+public final class ConfigsRewritten extends NamedStep implements MaintenanceStep {
+    private static final String TOML = ContainerdConfig.PATH;
+
+    /** Exists while pods run with the cgroup driver systemd, on cgroups of version 2. */
+    static final Read.File SLICE = Read.file("/sys/fs/cgroup/kubepods.slice");
+
+    public ConfigsRewritten() {
+        super(StepId.NODE_CONFIGS, "the node has its kubeconfig and containerd's configuration");
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = Lists.<Read<?>>with(Roles.reads(), NodeFilesWhole.FILES, new Read.Unit(Names.KUBELET), Read.text(NodeFile.CONFIG));
+        return scope.cluster().runtime().engine() == Engine.CONTAINERD
+                ? Lists.with(reads, Read.text(TOML), Read.text(Notes.CONTAINERD), RuntimeCheck.CONTAINERD, SLICE)
+                : reads;
+    }
+
+    /** A reset stops the kubelet first, and such a host joins again. */
+    static boolean lacksKubeconfig(Seen seen, Cluster cluster) {
+        return !NodeFile.of(seen, cluster).isEmpty()
+                && seen.get(Roles.KUBELET).size() == 0
+                && (seen.get(Roles.KUBELET).exists() || seen.unit(Names.KUBELET).active().startsWith("activ"))
+                && LostFiles.listed(seen, "whole").contains(NodeFile.CLIENT);
+    }
+
+    /** A host's own containerd may run on its defaults, but not beside a kubelet that uses systemd's cgroups. */
+    static boolean lacksContainerd(Seen seen, Cluster cluster) {
+        return cluster.runtime().engine() == Engine.CONTAINERD
+                && (Roles.isNode(seen) || lacksKubeconfig(seen, cluster))
+                && !seen.get(Read.text(TOML)).exists()
+                && !Pending.moveToContainerd(seen, cluster)
+                && (!seen.text(Notes.CONTAINERD).isEmpty()
+                        || seen.get(SLICE).exists()
+                        || (hasDriver(seen, "systemd") && !RuntimeReady.kubeletAsksRuntime(seen, cluster)));
+    }
+
+    private static boolean hasDriver(Seen seen, String driver) {
+        return seen.text(NodeFile.CONFIG).replace("\"", "").contains("cgroupDriver: " + driver);
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var ops = new ArrayList<Op>();
+        if (lacksContainerd(now, cluster)) {
+            ops.addAll(NeededOps.text(seen, Notes.CONTAINERD_RESTART, ""));
+            ops.addAll(NeededOps.text(seen, TOML, ContainerdFile.first(!hasDriver(seen, "cgroupfs"), seen, fleet)));
+        }
+        if (lacksKubeconfig(now, cluster) && lacksKubeconfig(seen, cluster)) {
+            var ca = Lists.concat(List.of(seen.host()), fleet.answering(cluster.masters())).stream()
+                    .map(host -> fleet.seen(host).get(new Read.Certificates(NodeFile.CA)))
+                    .filter(pem -> !pem.isEmpty())
+                    .findFirst();
+            ca.ifPresent(pem -> ops.addAll(List.of(
+                    NodeBack.AWAITED.begin(),
+                    NeededOps.written(Roles.KUBELET.path(), "0600", Content.of(Kubeconfig.ofKubelet(cluster, pem, NodeFile.CLIENT))),
+                    new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART_NO_WAIT))));
+        }
+        var paths = Lists.only(Op.WriteFile.class, ops).stream().map(Op.WriteFile::path).filter(path -> path.startsWith("/etc/"));
+        return Decision.of("missing: " + Lists.few(paths.toList()), ops);
+    }
+}

@@ -1,0 +1,68 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.render.Patches;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.util.Lists;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a plan has to say about drift that it overwrites or cannot repair. */
+public final class DriftReview {
+    private DriftReview() {}
+
+    private static List<Problem> each(Reviewer.Draft plan, BiFunction<Seen, List<Op>, Stream<Problem>> problems) {
+        var steps = plan.steps().stream().collect(Collectors.groupingBy(PlannedStep::host));
+        var all = new ArrayList<Problem>();
+        for (var node : plan.fleet().answering(Where.nodes(plan.fleet().cluster()))) {
+            var seen = plan.fleet().seen(node);
+            var ops = steps.getOrDefault(node.name(), List.of()).stream()
+                    .flatMap(step -> plan.ops().apply(step).stream())
+                    .toList();
+            if (!steps.isEmpty() && Known.orElse(() -> Roles.isNode(seen), false)) {
+                all.addAll(Known.orElse(() -> problems.apply(seen, ops).toList(), List.<Problem>of()));
+            }
+        }
+        return all;
+    }
+
+    /** Refuses to change a static pod that a second file defines: the change would not reach the process. */
+    public static List<Problem> shadowed(Reviewer.Draft plan) {
+        return each(plan, (seen, ops) -> Patches.TARGETS.stream()
+                .flatMap(pod -> LostFiles.shadows(pod, seen).stream().filter(any -> changes(pod, ops)))
+                .map(it -> Problem.error(seen.host().name(), it.sentence(), it.remedy() + ", and plan again")));
+    }
+
+    private static boolean changes(String pod, List<Op> ops) {
+        return !HostScript.subjects("upgrade", ops).isEmpty()
+                || (pod.equals("etcd") && !HostScript.subjects("rotate-etcd", ops).isEmpty())
+                || Lists.only(Op.Exec.class, ops).stream()
+                        .flatMap(exec -> HostScript.effect(exec).stream())
+                        .anyMatch(effect -> effect.startsWith("restart ") && effect.contains(pod));
+    }
+
+    public static List<Problem> edited(Reviewer.Draft plan) {
+        return each(plan, (seen, ops) -> {
+            var host = seen.host().name();
+            var written = Lists.only(Op.WriteFile.class, ops).stream().map(Op.WriteFile::path).toList();
+            var own = written.isEmpty() ? List.<Drift>of() : new OwnFiles().drift(seen, plan.fleet());
+            return Stream.concat(
+                    own.stream()
+                            .filter(it -> written.contains(it.path()) && !seen.text(it.path()).isEmpty())
+                            .map(it -> Problem.warning(host, it.sentence() + ", and this plan overwrites it",
+                                    "if you need what the diff removes, put it into the definition or a drop-in of your own first")),
+                    new Credentials().drift(seen, plan.fleet()).stream()
+                            .map(it -> Problem.warning(host, it.sentence(), it.remedy())));
+        });
+    }
+}

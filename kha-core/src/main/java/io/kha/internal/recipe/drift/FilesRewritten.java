@@ -1,0 +1,206 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Cluster;
+import io.kha.Kubeadm;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.EtcdFolder;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.certificates.NodeBack;
+import io.kha.internal.recipe.components.KubeletCertificates;
+import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.node.KubernetesPresent;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.settings.SettingsStep;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.releases.Release;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.HardenedFiles;
+import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.step.LiveObjects;
+import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Content;
+import io.kha.transport.Engine;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes a node's lost {@link NodeFile}s again. It needs no API, and works on all hosts at once, because etcd's members need each other. */
+public final class FilesRewritten extends NamedStep implements MaintenanceStep {
+    private static final Pattern ETCD_MINOR = Pattern.compile("image: \\S*etcd:v?(\\d+\\.\\d+)");
+
+    private final boolean restoring;
+
+    /** @param restoring whether etcd's data is about to be replaced, so that it may be missing */
+    public FilesRewritten(boolean restoring) {
+        super(StepId.NODE_REWRITTEN, "the node has all files of kubeadm");
+        this.restoring = restoring;
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = Lists.concat(LostFiles.READS, new Credentials().reads(scope), List.of(Read.file(StaticPods.INSTANCE_CONFIG)));
+        return scope.cluster().holdsVersion(scope.host()) ? Lists.with(reads, KubernetesPresent.KUBELET) : reads;
+    }
+
+    /** Without those that other steps write. */
+    private List<NodeFile> lost(Seen seen, Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        var lost = LostFiles.on(now, fleet.cluster());
+        LiveObjects.ask(lost.stream().map(file -> Read.file(file.path())).toList(), now);
+        return lost.stream()
+                .filter(file -> file.kind() != NodeFile.Kind.SHARED && seen.file(file.path()).equals(now.file(file.path())))
+                .filter(file -> !(file.path().equals(NodeFile.CLIENT) && now.file(file.path()).exists()))
+                .filter(file -> !(restoring && file.name().equals("etcd") && !EtcdData.exists(now, fleet.cluster())))
+                .toList();
+    }
+
+    @Override
+    public Decision decide(Seen seen, Fleet fleet) {
+        var lost = Roles.isNode(seen) ? lost(seen, fleet) : List.<NodeFile>of();
+        if (lost.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var now = PlannedFleet.advisory(fleet);
+        var ops = new ArrayList<>(List.of(NodeBack.AWAITED.begin()));
+        var phases = new LinkedHashSet<String>();
+        for (var file : lost) {
+            var refusal = refusal(file, now.seen(seen.host()), now);
+            if (refusal.isPresent()) {
+                return refusal.get();
+            } else if (file.kind() == NodeFile.Kind.KUBELET) {
+                ops.addAll(ofKubelet(file.path(), seen, fleet));
+            } else {
+                phases.add(file.path().replaceFirst("\\.key$", ".crt"));
+            }
+        }
+        var script = HostScript.of("write-again").restarting(seen.host(), fleet.cluster());
+        if (!phases.isEmpty()) {
+            script = SettingsStep.script("write-again", now.seen(seen.host()), running(now.seen(seen.host()), now))
+                    .defining("has_data", List.of("test", "-d", EtcdFolder.path(fleet.cluster()) + "/wal"));
+        }
+        var changed = phases.contains(Roles.ADMIN.path()) ? List.of(Roles.ADMIN) : List.<Read.File>of();
+        ops.add(script.with(phases).attached(Duration.ofMinutes(5), ApiLists.disturbedAnd(changed)));
+        return Decision.change("missing or damaged: " + lost.stream().map(NodeFile::path).collect(Collectors.joining(", ")), ops);
+    }
+
+    /** The definition with the version that the master runs: a repair must not upgrade it. */
+    private static Cluster running(Seen seen, Fleet fleet) {
+        var cluster = RotationNote.withSigner(seen, fleet);
+        boolean tells = Pending.MANIFESTS.stream().anyMatch(file -> seen.get(file).size() > 0);
+        return (tells ? Stream.of(seen) : masters(fleet))
+                .flatMap(master -> Pending.manifestVersion(master, cluster).stream())
+                .findFirst()
+                .map(version -> cluster.with(c -> c.kubernetes(version)))
+                .orElse(cluster);
+    }
+
+    private static Stream<Seen> masters(Fleet fleet) {
+        return Apiservers.existing(fleet).stream().map(fleet::seen);
+    }
+
+    private static Optional<Decision> refusal(NodeFile file, Seen seen, Fleet fleet) {
+        var host = seen.host().name();
+        var cluster = fleet.cluster();
+        var moved = LostFiles.moved(file, seen);
+        if (moved.isPresent()) {
+            return moved.map(it -> Decision.refused(host, it.sentence(), it.remedy()));
+        }
+        var copy = "copy the file from another master, put this host's name and address into it, and plan again";
+        BiFunction<String, String, Optional<Decision>> refused =
+                (why, remedy) -> Optional.of(Decision.refused(host, file.path() + " is missing, and " + why, remedy));
+        if (file.name().equals("etcd")) {
+            // Without its data, the member of a new manifest would found an empty cluster.
+            var trouble = EtcdData.troubleAtStart(seen, fleet);
+            if (trouble.isPresent()) {
+                return Optional.of(trouble.get());
+            }
+            var minor = Release.of(running(seen, fleet)).stackedEtcd();
+            if (masters(fleet).flatMap(it -> Matches.of(ETCD_MINOR, it.text(file.path()))).anyMatch(it -> !it.equals(minor))) {
+                return refused.apply("kubeadm would write it with etcd " + minor + ", which another member does not run", copy);
+            }
+        }
+        if (file.path().equals(Apiservers.MANIFEST.path())
+                && !KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.APISERVER).containsKey(EncryptionConfig.FLAG)
+                && masters(fleet).anyMatch(it -> StaticPod.of(it, file.name()).flags().containsKey(EncryptionConfig.FLAG))) {
+            return refused.apply("a new one could not read Secrets: the definition lacks --" + EncryptionConfig.FLAG, copy);
+        }
+        return file.path().equals(NodeFile.CONFIG) && otherConfig(fleet).isEmpty()
+                ? refused.apply("no other node has it", "on one node, write into it the key `kubelet` of the ConfigMap kubelet-config in kube-system,"
+                        + " and plan again; without an API, run `kubeadm init phase kubelet-start --config " + Names.INIT_DOCUMENT + "` on the first master")
+                : Optional.empty();
+    }
+
+    private static Optional<String> otherConfig(Fleet fleet) {
+        return fleet.answering(Where.nodes(fleet.cluster())).stream()
+                .map(PlannedFleet.advisory(fleet)::seen)
+                .filter(node -> Roles.isNode(node) && LostFiles.listed(node, "whole").contains(NodeFile.CONFIG))
+                .map(node -> node.text(NodeFile.CONFIG))
+                .findFirst();
+    }
+
+    private static List<Op> ofKubelet(String path, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var mode = HardenedFiles.mode(cluster);
+        return switch (path) {
+            // Another node's file gets the kubelet going. Then the step for its settings has kubeadm write this host's.
+            case NodeFile.CONFIG -> List.of(
+                    Unfinished.of(SettingGroup.KUBELET).forChangedFile(),
+                    NeededOps.written(path, mode, Content.of(otherConfig(fleet).orElseThrow())));
+            case NodeFile.FLAGS -> List.of(NeededOps.written(path, mode, Content.of(flags(seen, cluster))));
+            case NodeFile.CA -> List.of(NeededOps.written(path, mode, CaFiles.CLUSTER.trusted(fleet)));
+            case NodeFile.CLIENT -> List.of(
+                    KubeletCertificates.client(seen.host(), fleet),
+                    HostScript.of("renew-kubelet", "client").restarting(seen.host(), cluster).attached(Duration.ofMinutes(3), Map.of()));
+            default -> List.of(StaticPods.instanceConfig(cluster));
+        };
+    }
+
+    /** Only init and join write this file, and their phases do not run on a worker that has joined. */
+    private static String flags(Seen seen, Cluster cluster) {
+        var kubelet = LostFiles.kubelet(seen, cluster);
+        var flags = new TreeMap<>(Map.of("hostname-override", seen.host().name()));
+        if (cluster.runtime().engine() == Engine.DOCKER || Pending.moveToContainerd(seen, cluster)) {
+            flags.put("network-plugin", "cni");
+            flags.put("pod-infra-container-image", ContainerdConfig.sandbox(cluster, List.of()));
+        } else if (!kubelet.writesInstanceConfig()) {
+            flags.put("container-runtime-endpoint", cluster.runtime().criSocket(kubelet.version()));
+            if (!kubelet.version().atLeast(1, 24)) {
+                flags.put("container-runtime", "remote");
+            }
+        }
+        flags.putAll(KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.KUBELET));
+        return flags.entrySet().stream()
+                .map(flag -> ("--" + flag).replaceAll("[\"\\\\]", "\\\\$0"))
+                .collect(Collectors.joining(" ", "KUBELET_KUBEADM_ARGS=\"", "\"\n"));
+    }
+}

@@ -1,0 +1,107 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Cluster;
+import io.kha.internal.nodes.KubeletSkew;
+import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.node.KubernetesPresent;
+import io.kha.internal.recipe.node.NodeFilesWhole;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.releases.Release;
+import io.kha.internal.render.Patches;
+import io.kha.internal.shell.Words;
+import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the {@link NodeFile}s that are missing or empty, and manifests that exist twice. */
+final class LostFiles implements Comparison {
+    static final String APPLY = "apply a plan, which writes it again";
+    static final List<Read<?>> READS =
+            Lists.with(Roles.reads(), NodeFilesWhole.FILES, Pending.UPGRADE.read(), Credentials.FIELDS);
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return NodeFile.areKnown(scope.cluster()) ? Lists.with(READS, KubernetesPresent.KUBELET) : List.of();
+    }
+
+    /** What follows these words in the lines of {@link NodeFilesWhole#FILES}. */
+    static List<String> listed(Seen seen, String words) {
+        return CommandOutput.of(seen, NodeFilesWhole.FILES).lines()
+                .filter(line -> line.startsWith(words + " "))
+                .map(line -> line.substring(words.length() + 1))
+                .toList();
+    }
+
+    static List<NodeFile> on(Seen seen, Cluster cluster) {
+        var whole = listed(seen, "whole");
+        return NodeFile.of(seen, cluster).stream()
+                .filter(file -> !whole.contains(file.path()) && isNeeded(file.path(), seen, cluster))
+                // An upgrade moves files away, and takes them from its copy when it goes on.
+                .filter(file -> !whole.contains(Notes.BEFORE_KUBEADM + file.path())
+                        || !seen.get(Pending.UPGRADE.read()).exists())
+                .toList();
+    }
+
+    private static boolean isNeeded(String path, Seen seen, Cluster cluster) {
+        if (path.equals(StaticPods.INSTANCE_CONFIG)) {
+            return Release.of(cluster).writesInstanceConfig() && kubelet(seen, cluster).writesInstanceConfig();
+        }
+        return !path.equals(NodeFile.CLIENT) || seen.get(Credentials.FIELDS).out().contains(path);
+    }
+
+    static Release kubelet(Seen seen, Cluster cluster) {
+        return KubeletSkew.version(KubernetesPresent.version(seen.get(KubernetesPresent.KUBELET)))
+                .map(Release::new)
+                .orElse(Release.of(cluster));
+    }
+
+    /** Moving a manifest away is the usual way to stop its pod, so kha does not undo that. */
+    static Optional<Drift> moved(NodeFile file, Seen seen) {
+        return listed(seen, "copy " + file.name()).stream()
+                .findFirst()
+                .map(copy -> new Drift(file.path(), Drift.Kind.BROKEN,
+                        "is missing, and seems to have been moved to " + copy,
+                        "when the pod may run again, run `" + move(copy, file.path())
+                                + "` on the host; or delete that copy and apply a plan, which writes a new manifest"));
+    }
+
+    private static String move(String from, String to) {
+        return "mv " + (from.matches("[\\w./~-]+") ? from : Words.quote(List.of(from))) + " " + to;
+    }
+
+    static List<Drift> shadows(String pod, Seen seen) {
+        var manifest = Apiservers.manifest(pod).path();
+        return listed(seen, "copy " + pod).stream()
+                .filter(any -> listed(seen, "whole").contains(manifest))
+                .map(copy -> new Drift(copy, Drift.Kind.NOT_IN_FORCE,
+                        "also defines the static pod " + pod + ", so the kubelet may ignore " + manifest,
+                        "run `" + move(copy, "/root/") + "` on the host, which may restart the pod"))
+                .toList();
+    }
+
+    @Override
+    public List<Drift> drift(Seen seen, Fleet fleet) {
+        var all = new ArrayList<Drift>();
+        if (NodeFile.areKnown(fleet.cluster())) {
+            for (var file : on(seen, fleet.cluster())) {
+                // Only kubeadm reads the instance's configuration.
+                var kind = file.path().equals(StaticPods.INSTANCE_CONFIG) ? Drift.Kind.EDITED : Drift.Kind.BROKEN;
+                all.add(moved(file, seen).orElse(new Drift(file.path(), kind, "is missing or damaged", APPLY)));
+            }
+            if (ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
+                all.add(new Drift(Roles.KUBELET.path(), Drift.Kind.BROKEN, "is missing or damaged", APPLY));
+            }
+            Patches.TARGETS.forEach(pod -> all.addAll(shadows(pod, seen)));
+        }
+        return all;
+    }
+}

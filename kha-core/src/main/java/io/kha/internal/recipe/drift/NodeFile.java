@@ -1,0 +1,73 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Cluster;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.components.KubeletCertificates;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.releases.Release;
+import io.kha.internal.render.Patches;
+import io.kha.internal.render.PkiFiles;
+import io.kha.internal.recipe.components.StaticPods;
+import io.kha.step.Seen;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A file that a node of kubeadm needs. {@link OwnFiles} has those that kha renders itself.
+ *
+ * @param name the pod, or the last word of kubeadm's phase
+ */
+record NodeFile(String path, Kind kind, String name) {
+    static final String CONFIG = "/var/lib/kubelet/config.yaml";
+    static final String FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
+    static final String CLIENT = KubeletCertificates.PKI + "kubelet-client-current.pem";
+    static final String CA = PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE;
+
+    enum Kind {
+        /** A master's CAs and keys, which the steps of the PKI copy from other masters. */
+        SHARED,
+        CERTIFICATE,
+        KUBECONFIG,
+        MANIFEST,
+        KUBELET
+    }
+
+    static boolean areKnown(Cluster cluster) {
+        return cluster.binaries().isEmpty() && Release.of(cluster).isMaintained();
+    }
+
+    /** In the order in which they are written. The role is the host's own, which the definition may contradict. */
+    static List<NodeFile> of(Seen seen, Cluster cluster) {
+        var all = new ArrayList<NodeFile>();
+        boolean master = cluster.masters().contains(seen.host());
+        if (!areKnown(cluster) || !seen.file(master ? Notes.MASTER : Notes.WORKER).exists()) {
+            return all;
+        }
+        if (master) {
+            boolean stacked = cluster.etcd().isStacked();
+            pairs(all, Kind.SHARED, "ca front-proxy-ca" + (stacked ? " etcd/ca" : ""));
+            all.add(new NodeFile(PkiFiles.TOKEN_KEY, Kind.SHARED, "sa"));
+            pairs(all, Kind.CERTIFICATE, "apiserver apiserver-kubelet-client front-proxy-client"
+                    + (stacked ? " apiserver-etcd-client etcd/server etcd/peer" : ""));
+            for (var name : List.of("admin", "controller-manager", "scheduler")) {
+                all.add(new NodeFile("/etc/kubernetes/" + name + ".conf", Kind.KUBECONFIG, name));
+            }
+            Patches.TARGETS.stream()
+                    .filter(pod -> stacked || !pod.equals("etcd"))
+                    .forEach(pod -> all.add(new NodeFile(Apiservers.manifest(pod).path(), Kind.MANIFEST, pod)));
+        } else {
+            all.add(new NodeFile(CA, Kind.KUBELET, ""));
+        }
+        Stream.of(CONFIG, FLAGS, StaticPods.INSTANCE_CONFIG, CLIENT)
+                .forEach(path -> all.add(new NodeFile(path, Kind.KUBELET, "")));
+        return all;
+    }
+
+    private static void pairs(List<NodeFile> all, Kind kind, String names) {
+        for (var name : names.split(" ", -1)) {
+            Stream.of(PkiFiles.CERTIFICATE, PkiFiles.KEY)
+                    .forEach(end -> all.add(new NodeFile(PkiFiles.FOLDER + name + end, kind, name.replace('/', '-'))));
+        }
+    }
+}

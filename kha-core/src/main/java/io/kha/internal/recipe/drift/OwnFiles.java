@@ -1,0 +1,126 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.definition.NormalForm;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.endpoint.KeepalivedRuns;
+import io.kha.internal.recipe.endpoint.NginxRuns;
+import io.kha.internal.recipe.endpoint.ProxyCheck;
+import io.kha.internal.recipe.endpoint.ReadyApiserversListed;
+import io.kha.internal.recipe.etcd.EtcdGuarded;
+import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.network.BridgeNetwork;
+import io.kha.internal.recipe.node.KubernetesFiles;
+import io.kha.internal.recipe.runtime.ContainerdNeed;
+import io.kha.internal.recipe.runtime.ContainerdPlaced;
+import io.kha.internal.recipe.runtime.ImageMirrors;
+import io.kha.internal.render.KubeletUnit;
+import io.kha.internal.render.ReadyApiservers;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.step.FleetCache;
+import io.kha.internal.util.Build;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.Content;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Finds edits of the files that kha renders, by asking their steps what they would write. */
+final class OwnFiles implements Comparison {
+    private static final Function<Cluster, List<Host>> BEHIND_VIP =
+            Where.when(cluster -> cluster.endpoint().vip().isPresent(), Cluster::masters);
+    private static final List<Placement> WRITERS = List.of(
+            Placement.on(ProxyCheck::nodes, NginxRuns.asProxy()),
+            Placement.on(ProxyCheck::nodes, ReadyApiserversListed.forProxy()),
+            Placement.on(BEHIND_VIP, NginxRuns.behindVip()),
+            Placement.on(BEHIND_VIP, ReadyApiserversListed.behindVip()),
+            Placement.on(BEHIND_VIP, KeepalivedRuns.keepingPeers()),
+            Placement.on(Where::nodes, new BridgeNetwork()),
+            Placement.on(Where::nodes, new ImageMirrors()),
+            Placement.on(Cluster::etcdMembers, new EtcdGuarded()));
+
+    /** The sections of a definition on which none of these files depends. */
+    private static final Set<String> UNRELATED = Set.of("kubernetes", "kubeadm", "maintenance", "addons", "downloads");
+
+    private static Stream<Step> writers(Host host, Cluster cluster) {
+        return WRITERS.stream().filter(it -> it.where().apply(cluster).contains(host)).map(Placement::step);
+    }
+
+    /** The steps of these units need the binaries, which a check does not have. */
+    private static Map<String, String> units(Cluster cluster) {
+        return NodeFile.areKnown(cluster) && KubernetesFiles.sent(cluster)
+                ? Map.of(KubernetesFiles.UNIT, KubeletUnit.unit(), UnitFiles.KUBEADM_DROP_IN, KubeletUnit.dropIn())
+                : Map.of();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        var reads = new ArrayList<Read<?>>(scope.cluster().masters().contains(scope.host()) ? History.READS : List.of());
+        writers(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
+        units(scope.cluster()).keySet().stream().sorted().forEach(path -> reads.add(Read.text(path)));
+        return reads;
+    }
+
+    /** The last apply, if it has given the host this definition's files. Otherwise a difference is only pending work. */
+    static Optional<History.Entry> applied(Seen seen, Fleet fleet) {
+        return FleetCache.get(fleet, OwnFiles.class, () -> History.of(fleet).newest()
+                        .filter(last -> last.ended() && related(last.definition())
+                                .equals(related(NormalForm.of(fleet.cluster(), fleet.inventory()).yaml()))))
+                .filter(last -> !last.absent().contains(seen.host().name()));
+    }
+
+    private static Map<String, Object> related(String definition) {
+        var fields = new HashMap<>(Documents.fields(definition));
+        fields.keySet().removeAll(UNRELATED);
+        return fields;
+    }
+
+    @Override
+    public List<Drift> drift(Seen seen, Fleet fleet) {
+        var wanted = new TreeMap<>(units(fleet.cluster()));
+        if (ContainerdNeed.hosts(fleet.cluster()).contains(seen.host())) {
+            wanted.putAll(Known.orElse(() -> ContainerdPlaced.unitFiles(seen, fleet.cluster()), Map.of()));
+        }
+        writers(seen.host(), fleet.cluster()).forEach(step -> {
+            if (Known.orElse(() -> step.decide(seen, fleet), Decision.satisfied()) instanceof Decision.Change change) {
+                for (var write : Lists.only(Op.WriteFile.class, change.ops())) {
+                    if (write.content() instanceof Content.Text text) {
+                        wanted.put(write.path(), text.text());
+                    }
+                }
+            }
+        });
+        wanted.keySet().removeIf(path -> path.startsWith("/var/") || path.equals(ReadyApiservers.LIST));
+        var all = new ArrayList<Drift>();
+        wanted.forEach((path, text) -> Known.orEmpty(() -> difference(seen.text(path), text))
+                .ifPresent(what -> applied(seen, fleet).ifPresent(last -> all.add(new Drift(path, Drift.Kind.EDITED,
+                        what + (last.build().equals(Build.current()) ? "" : " (another version of kha applied last)"),
+                        (path.contains("/systemd/") ? "keep settings of your own in a drop-in with another name, and " : "")
+                                + LostFiles.APPLY)))));
+        return all;
+    }
+
+    private static Optional<String> difference(String has, String wanted) {
+        int line = Arrays.mismatch(has.lines().toArray(), wanted.lines().toArray()) + 1;
+        return Optional.of(has.isEmpty() ? "is missing or empty" : "differs in line " + line + " from what kha writes")
+                .filter(any -> line > 0);
+    }
+}

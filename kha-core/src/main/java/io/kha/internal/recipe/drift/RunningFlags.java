@@ -1,0 +1,73 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.Patches;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Compares the processes of static pods with their manifests. */
+final class RunningFlags implements Comparison {
+    /** Prints their command lines, with a tab after each word. Only static pods have a hash for their id. */
+    private static final Read.Command PROCESSES = Read.passing("bash", "-c",
+            "for each in $(grep -lsxE 'etcd|kube-(apiserver|controller|scheduler)' /proc/[0-9]*/comm); do"
+                    + " grep -qs 'pods/[0-9a-f]\\{32\\}/' \"${each%comm}mountinfo\""
+                    + " && tr '\\0\\n' '\\t ' <\"${each%comm}cmdline\"; echo; done",
+            "pod-processes");
+
+    private static boolean applies(Host host, Cluster cluster) {
+        return NodeFile.areKnown(cluster) && cluster.masters().contains(host);
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return applies(scope.host(), scope.cluster())
+                ? Lists.<Read<?>>with(Pending.MANIFESTS, StackedEtcd.MANIFEST, PROCESSES)
+                : List.of();
+    }
+
+    @Override
+    public List<Drift> drift(Seen seen, Fleet fleet) {
+        return Patches.TARGETS.stream()
+                .filter(any -> applies(seen.host(), fleet.cluster()))
+                .flatMap(pod -> drift(pod, seen).stream())
+                .toList();
+    }
+
+    private static Optional<Drift> drift(String pod, Seen seen) {
+        var written = Lists.stream(StaticPod.of(seen, pod).spec().path("containers"))
+                .filter(container -> container.at("/command/0").asText().equals(pod))
+                .flatMap(container -> Stream.of("command", "args").flatMap(key -> Lists.stream(container.path(key))))
+                .map(word -> word.asText().replace('\n', ' '))
+                .toList();
+        return seen.get(PROCESSES).out().lines()
+                .filter(line -> line.startsWith(pod + "\t") && !written.isEmpty())
+                .map(line -> differing(written, List.of(line.split("\t", -1))))
+                .min(Comparator.comparing(List::size))
+                .filter(flags -> !flags.isEmpty())
+                .map(flags -> new Drift(Apiservers.manifest(pod).path(), Drift.Kind.NOT_IN_FORCE,
+                        "is not in force: the running " + pod + " differs in " + Lists.few(flags),
+                        "move any copy of it out of that folder, and run `systemctl restart kubelet` on the host"));
+    }
+
+    /** Only names, because values may be secret. The kubelet expands variables. */
+    private static List<String> differing(List<String> written, List<String> running) {
+        return Stream.concat(written.stream(), running.stream())
+                .filter(word -> word.startsWith("--") && written.contains(word) != running.contains(word))
+                .map(word -> word.split("=", 2)[0])
+                .filter(flag -> written.stream().noneMatch(word -> word.startsWith(flag + "=") && word.contains("$")))
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,63 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.internal.recipe.runtime.ContainerdFile;
+import io.kha.internal.recipe.runtime.RuntimeCheck;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Engine;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Finds a configuration with which containerd would fail the kubelet after its next start. */
+final class RuntimeConfig implements Comparison {
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return Lists.concat(new ConfigsRewritten().reads(scope), Pending.DOCUMENTS);
+    }
+
+    @Override
+    public List<Drift> drift(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (cluster.runtime().engine() != Engine.CONTAINERD || Pending.moveToContainerd(seen, cluster)) {
+            return List.of();
+        }
+        if (ConfigsRewritten.lacksContainerd(seen, cluster)) {
+            return broken("is missing", LostFiles.APPLY);
+        }
+        if (RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen)).orElse(null) instanceof Decision.Refused it) {
+            return broken("does not suit a node: " + it.what(), it.remedy());
+        }
+        if (seen.get(ConfigsRewritten.SLICE).exists()
+                && RuntimeReady.kubeletAsksRuntime(seen, cluster)
+                && RuntimeReady.reportsDriver(seen, cluster)
+                && !RuntimeReady.cgroupDriver(seen, cluster).equals("systemd")) {
+            return broken("lacks SystemdCgroup = true, with which the node's pods run",
+                    "put the earlier file back; or delete the file and " + LostFiles.APPLY);
+        }
+        var text = seen.text(ContainerdConfig.PATH);
+        if (!text.startsWith("# Written by kha") || ContainerdConfig.driver(text).isPresent()) {
+            return List.of();
+        }
+        var own = ContainerdFile.first(true, seen, fleet).lines().toList();
+        var lines = text.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(at -> !own.contains(lines.get(at)) && !lines.get(at).matches("\\s*(#.*|sandbox.*)?"))
+                .limit(1)
+                .mapToObj(at -> new Drift(ContainerdConfig.PATH, Drift.Kind.EDITED,
+                        "was edited in line " + (at + 1) + ", which kha keeps but gives to no new node",
+                        "remove the file's first line to make it your own; or move the edit into a file of "
+                                + ContainerdConfig.DROP_INS + " in system.files"))
+                .toList();
+    }
+
+    private static List<Drift> broken(String what, String remedy) {
+        return List.of(new Drift(ContainerdConfig.PATH, Drift.Kind.BROKEN, what, remedy));
+    }
+}
