@@ -31,12 +31,13 @@ public final class Chart extends Addon {
         boolean takeOver;
         Optional<RegistryLogin> login = Optional.empty();
         String ca = "";
+        boolean plainHttp;
         String podSecurity = "";
         boolean waits = true;
 
         List<Object> all() {
             return List.of(
-                    name, source, namespace, values, secretValues, timeout, takeOver, login, ca, podSecurity, waits);
+                    name, source, namespace, values, secretValues, timeout, takeOver, login, ca, plainHttp, podSecurity, waits);
         }
     }
 
@@ -95,6 +96,11 @@ public final class Chart extends Addon {
     /** Sets the authorities of the repository's certificate, in PEM form, in the place of those that the masters trust. */
     public Chart ca(String pem) {
         return with(v -> v.ca = Objects.requireNonNull(pem, "ca").isBlank() ? "" : PemText.of(pem));
+    }
+
+    /** With true, Helm reaches the chart's OCI registry without TLS, and sends it no login. The default is false. */
+    public Chart plainHttp(boolean plainHttp) {
+        return with(v -> v.plainHttp = plainHttp);
     }
 
     /** Sets the name of the release. */
@@ -214,6 +220,11 @@ public final class Chart extends Addon {
     /** The authorities of the repository's certificate; empty for those that the masters trust. */
     public String ca() {
         return fields.ca;
+    }
+
+    /** Whether Helm reaches the chart's OCI registry without TLS. */
+    public boolean usesPlainHttp() {
+        return fields.plainHttp;
     }
 
     @Override

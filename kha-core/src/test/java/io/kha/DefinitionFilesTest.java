@@ -264,6 +264,17 @@ class DefinitionFilesTest {
     }
 
     @Test
+    void terraformsNullIsAnUnsetAttribute() throws IOException {
+        var base = BASE + "name: prod\nendpoint: nodeProxy";
+        var value = "{\"masters\": [{\"name\": \"m\", \"address\": \"10.0.0.1\"%s}]}";
+        var nulls = value.formatted(", \"port\": null, \"ssh\": {\"address\": null}");
+        var hosts = both(base, value.formatted("")).read().hosts();
+        for (var text : List.of(nulls, "{\"kha\": {\"sensitive\": false, \"value\": " + nulls + "}}")) {
+            assertEquals(hosts, both(base, text).read().hosts());
+        }
+    }
+
+    @Test
     void otherOutputsAreNeverShown() throws IOException {
         var base = BASE + "name: prod\nendpoint: nodeProxy";
         var outputs = Files.readString(EXAMPLE.resolve("outputs.json"));

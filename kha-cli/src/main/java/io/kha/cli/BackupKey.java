@@ -14,7 +14,7 @@ final class BackupKey {
     @Option(
             names = "--encryption-key",
             paramLabel = "FILE",
-            description = "A file with the backup's passphrase or random bytes. All of it counts, a line end too.")
+            description = "A file with the backup's passphrase or random bytes. A lost or added final line end is tolerated.")
     private @Nullable Path key;
 
     static boolean isStream(Path file) {

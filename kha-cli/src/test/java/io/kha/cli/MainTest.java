@@ -273,7 +273,7 @@ class MainTest {
     @Test
     void checkTriesBareHosts() throws IOException {
         kha(0, "init");
-        kha(0, "check").says("healthy: 4 checks, 0 findings");
+        kha(0, "check").says("healthy: 5 checks, 0 findings");
         fleet.crash(fleet.host("ip-10-0-0-22"));
         assertEquals(
                 "ip-10-0-0-22",

@@ -125,6 +125,37 @@ class NetworkTrapsTest extends WithSnapshots {
     }
 
     @Test
+    void aMastersResolverStaysOutOfTheKubeletsConfigMap() {
+        define("init");
+        start(SimulatedFleet.of(hosts));
+        host(0).write("/etc/systemd/system/systemd-resolved.service", "[Service]\nExecStart=/usr/bin/true\n");
+        host(0).start("systemd-resolved.service");
+        host(0).write("/run/systemd/resolve/resolv.conf", "nameserver 10.0.0.53\n");
+        Converged.to(kha, cluster);
+        ranInOrder("kubeadm init.*forget-resolver.*kubeadm join");
+        cluster = cluster.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 90))));
+        apply(kha.plan(cluster));
+        ranInOrder("set-kubelet.*forget-resolver.*set-kubelet");
+
+        var map = "/api/v1/namespaces/kube-system/configmaps/kubelet-config";
+        var earlier = fleet.ask("GET", map, "", "")
+                .body()
+                .replace("maxPods", "resolvConf: /run/systemd/resolve/resolv.conf\\nmaxPods");
+        assertEquals(200, fleet.ask("PUT", map, "application/json", earlier).status());
+        lacks(cluster, "no pod would start");
+        has(cluster.with(c -> c.workers(hosts.subList(4, 6))), "no pod would start", "ERROR ip-10-0-0-5:");
+        cluster = cluster.with(c -> c.kubernetes("1.36.2"));
+        apply(kha.plan(cluster));
+        lacks(cluster.with(c -> c.workers(hosts.subList(4, 6))), "no pod would start");
+    }
+
+    private void ranInOrder(String pattern) {
+        var log = fleet.log().toString();
+        assertTrue(log.matches("(?s).*" + pattern + ".*"), log);
+        fleet.forget();
+    }
+
+    @Test
     void verifyNamesAPodThatHasTheEndpointsPort() {
         build("units");
         var pod =

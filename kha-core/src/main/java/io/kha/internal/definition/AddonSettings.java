@@ -172,7 +172,14 @@ final class AddonSettings {
                         "The authorities of the repository's certificate. Default: those that the masters trust.",
                         ContentCodec.CERTIFICATE,
                         Chart::ca,
-                        Chart::ca);
+                        Chart::ca)
+                .key(
+                        "plainHttp",
+                        "true",
+                        "Whether the chart's OCI registry has no TLS. It then gets no login. Default: false.",
+                        Scalars.SWITCH,
+                        Chart::usesPlainHttp,
+                        Chart::plainHttp);
     }
 
     private static Section<Chart, Chart> withSettings(Section<Chart, Chart> source) {

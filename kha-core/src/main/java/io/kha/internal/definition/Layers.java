@@ -65,6 +65,9 @@ final class Layers {
             Optional.ofNullable(fields.fields().remove(EXTENDS))
                     .map(bases -> bases instanceof Value.Items list ? list.items() : List.of(bases))
                     .ifPresent(bases -> bases.forEach(this::extend));
+            if (text.stripLeading().startsWith("{")) { // `output -json kha` has no envelope
+                TerraformOutput.dropUnset(fields, outputs && documents.isEmpty());
+            }
             documents.add(fields);
         });
         if (!outputs && Files.isRegularFile(layer.file())) { // a pipe has no folder

@@ -46,6 +46,30 @@ final class TerraformOutput {
                 context));
     }
 
+    /**
+     * Terraform prints null for an unset attribute. That stays where it can mean something: in a chart's values, and over an earlier file.
+     * Hosts are never merged with earlier ones.
+     */
+    static void dropUnset(Value value, boolean nothingBeneath) {
+        if (value instanceof Value.Items list) {
+            list.items()
+                    .forEach(item -> dropUnset(
+                            item,
+                            nothingBeneath
+                                    || (item instanceof Value.Fields host
+                                            && host.fields().containsKey("address"))));
+        } else if (value instanceof Value.Fields mapping) {
+            if (nothingBeneath) {
+                mapping.fields().values().removeIf(Value::isEmpty);
+            }
+            mapping.fields().forEach((key, field) -> {
+                if (!key.equals("values")) {
+                    dropUnset(field, nothingBeneath);
+                }
+            });
+        }
+    }
+
     private static Optional<String> refused(String what, String remedy, ReadContext context) {
         context.error(new Position(1, 1), "", what, remedy);
         return Optional.empty();

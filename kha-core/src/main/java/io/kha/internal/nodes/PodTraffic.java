@@ -6,6 +6,14 @@ import io.kha.Cni;
 public final class PodTraffic {
     private PodTraffic() {}
 
+    /** A further alternative of a remedy, for an open port that does not help; empty for networks without this cause. */
+    public static String offloading(Cni network) {
+        return network.kind() == Cni.Kind.FLANNEL && network.backend().equals("vxlan")
+                ? "; if the port is open, a NIC such as VMware's vmxnet3 may corrupt VXLAN checksums:"
+                        + " try `ethtool -K flannel.1 tx-checksum-ip-generic off` on all nodes"
+                : "";
+    }
+
     /** The advice where pods of different nodes do not reach each other. */
     public static String advice(Cni network) {
         var flannel = network.kind() == Cni.Kind.FLANNEL;

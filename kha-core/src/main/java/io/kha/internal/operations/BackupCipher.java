@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.engines.AESEngine;
 import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
@@ -24,6 +25,8 @@ import org.bouncycastle.crypto.params.ParametersWithIV;
 /** The encryption of backups: AES-256-GCM with a key from PBKDF2. By Bouncy Castle, because the JDK's GCM keeps all it decrypts in memory. */
 final class BackupCipher {
     private static final byte[] MAGIC = "kha-encrypted-1\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] ZIP = {'P', 'K', 3, 4};
+    private static final int SAMPLE = 64;
     private static final int SALT = 16;
     private static final int NONCE = 12;
     private static final int ROUNDS = 600_000;
@@ -38,7 +41,7 @@ final class BackupCipher {
         random.nextBytes(head);
         out.write(MAGIC);
         out.write(head);
-        return new CipherOutputStream(out, cipher(true, backup.key().get(), head));
+        return new CipherOutputStream(out, cipher(true, derived(backup.key().get().reveal(), head)));
     }
 
     /** What is read counts only once the stream has been read to its end. */
@@ -55,17 +58,47 @@ final class BackupCipher {
             in.reset();
             return in;
         }
-        return new CipherInputStream(
-                in,
-                cipher(false, backup.key().get(), Arrays.copyOf(in.readNBytes(SALT + NONCE), SALT + NONCE)),
-                1 << 16);
+        var head = Arrays.copyOf(in.readNBytes(SALT + NONCE), SALT + NONCE);
+        in.mark(SAMPLE);
+        var sample = in.readNBytes(SAMPLE);
+        in.reset();
+        return new CipherInputStream(in, cipher(false, fitting(backup.key().get(), head, sample)), 1 << 16);
     }
 
-    private static AEADBlockCipher cipher(boolean encrypt, Secret key, byte[] head) {
-        var derived = new PKCS5S2ParametersGenerator(new SHA256Digest());
-        derived.init(key.reveal(), Arrays.copyOf(head, SALT), ROUNDS);
+    /**
+     * Shells and editors add or drop a key's line end. A stream is read only once, so the form is chosen by whether it decrypts the start
+     * of a ZIP archive. GCM still authenticates the whole file.
+     */
+    private static ParametersWithIV fitting(Secret key, byte[] head, byte[] sample) {
+        var exact = derived(key.reveal(), head);
+        if (opens(exact, sample)) {
+            return exact;
+        }
+        var given = new String(key.reveal(), StandardCharsets.ISO_8859_1); // keeps every byte
+        var bare = given.replaceFirst("[\\r\\n]{1,4}\\z", "");
+        return Stream.of(bare + "\n", bare, bare + "\r\n")
+                .filter(form -> !form.equals(given))
+                .map(form -> derived(form.getBytes(StandardCharsets.ISO_8859_1), head))
+                .filter(other -> opens(other, sample))
+                .findFirst()
+                .orElse(exact);
+    }
+
+    private static boolean opens(ParametersWithIV key, byte[] sample) {
+        var plain = new byte[SAMPLE];
+        cipher(false, key).processBytes(sample, 0, sample.length, plain, 0);
+        return Arrays.equals(Arrays.copyOf(plain, ZIP.length), ZIP);
+    }
+
+    private static ParametersWithIV derived(byte[] passphrase, byte[] head) {
+        var generator = new PKCS5S2ParametersGenerator(new SHA256Digest());
+        generator.init(passphrase, Arrays.copyOf(head, SALT), ROUNDS);
+        return new ParametersWithIV(generator.generateDerivedParameters(256), head, SALT, NONCE);
+    }
+
+    private static AEADBlockCipher cipher(boolean encrypt, ParametersWithIV key) {
         var cipher = GCMBlockCipher.newInstance(AESEngine.newInstance());
-        cipher.init(encrypt, new ParametersWithIV(derived.generateDerivedParameters(256), head, SALT, NONCE));
+        cipher.init(encrypt, key);
         return cipher;
     }
 }

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.diagnosis.DiskTimes;
 import io.kha.internal.recipe.diagnosis.Link;
 import io.kha.internal.recipe.diagnosis.LinkFaults;
 import io.kha.internal.recipe.diagnosis.Probe;
+import io.kha.internal.recipe.diagnosis.SudoRecording;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.state.Roles;
@@ -73,7 +74,7 @@ public final class HostCheckRun {
                 cluster.hosts(),
                 host -> Lists.concat(
                         firewallReads(host),
-                        List.<Read<?>>of(Roles.KUBELET, HostFiles.READ),
+                        List.<Read<?>>of(Roles.KUBELET, HostFiles.READ, SudoRecording.READ),
                         own.apply(host).stream().map(Probe::mtu).toList(),
                         members.contains(host) ? List.of(Probe.disk(folder)) : List.<Read<?>>of()));
         for (var host : cluster.hosts()) {
@@ -91,6 +92,7 @@ public final class HostCheckRun {
             try {
                 var seen = fleet.seen(host);
                 firewallReads(host).forEach(seen::get);
+                SudoRecording.judge(host, seen.get(SudoRecording.READ).out()).ifPresent(findings::add);
                 if (seen.get(Roles.KUBELET).exists() || KernelSettings.isUfwOn(HostFiles.of(seen))) {
                     taking.add(host);
                 }
@@ -117,7 +119,7 @@ public final class HostCheckRun {
                     "the ports of the pods' network were not tried, because kha does not know them",
                     "open those that its documentation names"));
         }
-        var checks = List.of(ANSWERS, LinkFaults.PORTS, LinkFaults.MTU);
+        var checks = List.of(ANSWERS, SudoRecording.ID, LinkFaults.PORTS, LinkFaults.MTU);
         return new Report(members.isEmpty() ? checks : Lists.with(checks, DiskTimes.ID), findings);
     }
 

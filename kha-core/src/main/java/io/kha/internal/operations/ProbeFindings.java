@@ -85,7 +85,8 @@ final class ProbeFindings {
                     node,
                     "a pod gets no answer from a pod on " + peer + " (" + address + ")",
                     PodTraffic.advice(cluster.network()) + ", and check on both"
-                            + " that the kernel forwards packets and no firewall drops them");
+                            + " that the kernel forwards packets and no firewall drops them"
+                            + PodTraffic.offloading(cluster.network()));
         }
         for (var address : ending("peer", " small", output)) {
             error(

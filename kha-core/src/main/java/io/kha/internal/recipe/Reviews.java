@@ -59,6 +59,7 @@ public final class Reviews {
             new Review(Topic.ADDONS, NetworkProblems::of),
             new Review(Topic.ADDONS, plan -> ChartPorts.warnings(plan.fleet())),
             new Review(Topic.ADDONS, RefusedPods::warnings),
+            new Review(Topic.ADDONS, EndingNamespaces::warnings),
             new Review(Topic.ADDONS, plan -> ChartsCheck.warnings(plan.fleet())),
             new Review(Topic.DISRUPTION, plan -> WorkersBehind.warnings(plan.fleet())),
             new Review(Topic.DISRUPTION, Outages::warnings),

@@ -30,7 +30,9 @@ public record RepositoryFiles(List<String> source, Map<String, Secret> files, Li
         var update = List.<String>of();
         var ca = chart.ca().isEmpty() ? "" : folder + "/ca.crt";
         var logins = folder + "/logins.json";
-        if (chart.repository().startsWith("oci://")) {
+        if (chart.usesPlainHttp()) {
+            source.add("--plain-http");
+        } else if (chart.repository().startsWith("oci://")) {
             var host = chart.repository().split("/", -1)[2];
             var registry = host.toLowerCase(Locale.ROOT).replaceFirst("^(registry-1|index)\\.(docker\\.io)$", "$2");
             var login = chart.login()

@@ -17,6 +17,8 @@
 - why: a program starts again, or reads its settings again; pods and data stay
   ops: [run systemctl reload *, run systemctl restart *, run docker restart kha-etcd, script end-control-plane, script restart-containerd,
     script restart-master, script restart-pod, script restart-running, script node-moved]
+- why: kubeadm gives the field to each node that needs it
+  ops: [script forget-resolver]
 - why: the container is kha's, and has its data on the host
   ops: [container kha-*, run docker stop kha-*, run docker rm kha-*]
 

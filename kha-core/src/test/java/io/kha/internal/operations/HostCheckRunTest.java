@@ -22,10 +22,16 @@ import io.kha.internal.recipe.diagnosis.DiskTimes;
 import io.kha.internal.recipe.diagnosis.Link;
 import io.kha.internal.recipe.diagnosis.LinkFaults;
 import io.kha.internal.recipe.diagnosis.Probe;
+import io.kha.internal.recipe.diagnosis.SudoRecording;
 import io.kha.internal.util.Lists;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
+import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -262,5 +269,21 @@ class HostCheckRunTest {
         var times = Lists.concat(Collections.nCopies(slow, seconds), Collections.nCopies(200 - slow, "8.1e-05"));
         return DiskTimes.judge(CLUSTER.masters().get(0), DiskTimes.folder(CLUSTER), times).stream()
                 .toList();
+    }
+
+    @Test
+    void aSudoThatRecordsIsNamed(@TempDir Path folder) throws IOException {
+        var sudo = Files.createSymbolicLink(folder.resolve("sudo"), Path.of("/bin/sh"));
+        for (var file : List.of("timing", "sudo.log")) {
+            var parent = List.of(sudo.toString(), "-c", "exec 3>\"$0\"; \"$@\"; exit", folder + "/" + file);
+            var process = new ProcessBuilder(Lists.concat(parent, SudoRecording.READ.argv())).start();
+            try (var out = process.getInputStream()) {
+                var open = new String(out.readAllBytes(), StandardCharsets.UTF_8);
+                var fleet = SimulatedFleet.of(CLUSTER);
+                fleet.program("sh", (host, argv, input) -> Program.ok(argv.contains(SudoRecording.NAME) ? open : ""));
+                assertEquals(file.equals("timing"), check(fleet, CLUSTER).contains("WARNING host/sudo ip-10-0-0-1"));
+            }
+        }
+        Files.delete(sudo); // JUnit warns of links that leave its folder
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Secret;
 import io.kha.fixtures.Needs;
 import io.kha.transport.Batch;
 import io.kha.transport.CommandAnswer;
@@ -123,5 +124,16 @@ class ElevationTest {
         assertTrue(
                 e.getMessage().startsWith("here: This account is not available. (the user's login shell must"),
                 e.getMessage());
+    }
+
+    @Test
+    void an_expired_password_is_not_blamed_on_sudo() {
+        for (var elevation : List.of(Elevation.NONE, Elevation.SUDO, Elevation.sudo(Secret.of("swordfish")))) {
+            for (var complaint : List.of(
+                    "WARNING: Your password has expired.; Password change required but no TTY available.",
+                    "sudo: Account or password is expired, reset your password and try again")) {
+                assertTrue(elevation.remedy(complaint).contains("chage"), elevation.remedy(complaint));
+            }
+        }
     }
 }

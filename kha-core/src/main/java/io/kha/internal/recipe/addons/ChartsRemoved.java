@@ -147,7 +147,10 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                     api,
                     live.at("/metadata").has("namespace") ? object.toString() : object.kind() + "/" + object.name(),
                     id(),
-                    "deleted with the release " + last.name() + ", unless it moves to another chart")));
+                    "deleted with the release " + last.name() + ", unless it moves to another chart"
+                            + (Helm.release(live).equals("/")
+                                    ? "; it has lost Helm's annotations, so a Helm after 4.2 may leave it"
+                                    : ""))));
             losses.addAll(owned);
             purged.forEach(object -> losses.add(object.loss(api, StepId.CHARTS_REMOVED.id())));
         }

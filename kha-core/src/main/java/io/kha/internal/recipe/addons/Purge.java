@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Addon;
 import io.kha.Cluster;
 import io.kha.Problem;
 import io.kha.internal.adoption.FoundAddons;
@@ -157,6 +158,14 @@ public final class Purge {
 
     static List<ChartObject> objects(Fleet fleet) {
         return manifests(fleet).stream().map(Map.Entry::getValue).toList();
+    }
+
+    /** Whether a namespace is an add-on's own, or has objects of its manifests. */
+    public static boolean usesNamespace(Addon addon, String namespace, Fleet fleet) {
+        return addon.namespace().equals(namespace)
+                || manifests(fleet).stream()
+                        .anyMatch(object -> object.getKey().equals(addon.name())
+                                && object.getValue().namespace().equals(namespace));
     }
 
     static ChartObject object(FoundAddons.Noted noted) {

@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.network.SharedResolver;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
@@ -107,6 +108,7 @@ public final class KubeadmInit extends NamedStep {
                     Names.JOIN_DOCUMENT)); // the host joined a control plane before, and now makes the first one
         }
         ops.addAll(run(seen, fleet, configuration.get()));
+        ops.addAll(ops.size() - 1, SharedResolver.afterUpload(seen, fleet.cluster())); // before the master's mark
         ops.addAll(left && !KubeadmRun.INIT.succeeded(seen) ? List.of(remove) : cleaning);
         return Decision.change(KubeadmRun.INIT.reason(seen, "no master has a control plane"), ops);
     }

@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 /** The name servers that a node's kubelet hands to the cluster's DNS, and the file that has them. */
 record NameServers(String file, List<IPAddress> servers) {
     private static final String USUAL = "/etc/resolv.conf";
-    private static final String OF_RESOLVED = "/run/systemd/resolve/resolv.conf";
-    private static final Read.Unit RESOLVED = new Read.Unit("systemd-resolved.service");
+    static final String OF_RESOLVED = "/run/systemd/resolve/resolv.conf";
+    static final Read.Unit RESOLVED = new Read.Unit("systemd-resolved.service");
     private static final Pattern SERVER = Pattern.compile("(?m)^[ \\t]*nameserver[ \\t]+([^\\s%#;]+)");
 
     /** The kubelet takes no more. */
@@ -37,7 +37,7 @@ record NameServers(String file, List<IPAddress> servers) {
     }
 
     /** The file that the definition gives a node's kubelet. */
-    private static Optional<String> given(Host node, Cluster cluster) {
+    static Optional<String> given(Host node, Cluster cluster) {
         var settings = cluster.node(node);
         return Optional.ofNullable(settings.kubeletArgs().get("resolv-conf"))
                 .or(() -> Optional.ofNullable(settings.kubelet().get("resolvConf"))

@@ -68,6 +68,9 @@ public final class NetworkFits extends NamedStep implements Reviewer {
         try {
             return known(plan);
         } catch (UnknownRead u) {
+            if (u.why() == UnknownRead.Why.UNASKED && u.host().equals(Fleet.API)) {
+                throw u;
+            }
             return List.of(Problem.warning(
                     u.host().name(),
                     "the hosts' networks and name servers were not checked: " + u.getMessage(),
@@ -89,6 +92,7 @@ public final class NetworkFits extends NamedStep implements Reviewer {
         return Lists.concat(
                 Overlaps.problems(fleet, bare, founding),
                 NameServers.problems(fleet, awaitsDns ? nodes : bare, founding && awaitsDns),
+                SharedResolver.refusals(fleet, bare),
                 TakenPorts.refusals(plan),
                 hostNames(fleet, bare),
                 issuers(plan, founding));

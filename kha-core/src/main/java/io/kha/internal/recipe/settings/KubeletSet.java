@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.network.SharedResolver;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.state.Roles;
@@ -133,6 +134,9 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
         // Of fields and flags that change together, a run that stopped at its end may leave one.
         ops.add(call.apply(due.contains(SettingGroup.KUBELET) ? renewed : "keep", flags)
                 .partOf(call.apply(renewed, all)));
+        if (due.contains(SettingGroup.KUBELET) && cluster.masters().contains(seen.host())) {
+            ops.addAll(SharedResolver.afterUpload(seen, cluster));
+        }
         inForce.stream()
                 .filter(flag -> !flags.isEmpty() && !flags.contains(flag))
                 .filter(flag -> flag.startsWith("--" + PoolKubelet.DROP_INS + "=" + PoolKubelet.FOLDER))

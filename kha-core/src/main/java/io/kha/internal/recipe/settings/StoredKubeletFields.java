@@ -4,8 +4,8 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.network.SharedResolver;
 import io.kha.internal.render.SettingGroup;
-import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
@@ -13,6 +13,7 @@ import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -35,15 +36,16 @@ final class StoredKubeletFields {
 
     static List<Op> store(Seen master, Fleet fleet) {
         var cluster = fleet.cluster();
-        return areStored(master, fleet)
-                ? List.of()
-                : Lists.with(
-                        SettingsStep.checkFields(
-                                "KubeletConfiguration", cluster.kubeadm().kubelet(), master, fleet),
-                        MARKER.begin(),
-                        SettingsStep.script("store-kubelet", master, cluster)
-                                .attached(Duration.ofMinutes(3), ApiLists.LEASES),
-                        NeededOps.written(MARKER.read().path(), "0644", Content.of(digest(fleet))));
+        if (areStored(master, fleet)) {
+            return List.of();
+        }
+        var ops = new ArrayList<Op>(SettingsStep.checkFields(
+                "KubeletConfiguration", cluster.kubeadm().kubelet(), master, fleet));
+        ops.add(MARKER.begin());
+        ops.add(SettingsStep.script("store-kubelet", master, cluster).attached(Duration.ofMinutes(3), ApiLists.LEASES));
+        ops.addAll(SharedResolver.afterUpload(master, cluster));
+        ops.add(NeededOps.written(MARKER.read().path(), "0644", Content.of(digest(fleet))));
+        return ops;
     }
 
     /** Forgets the digest of other fields, before the ConfigMap loses them. */

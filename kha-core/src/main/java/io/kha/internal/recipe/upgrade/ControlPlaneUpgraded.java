@@ -14,6 +14,7 @@ import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.network.SharedResolver;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Apiservers;
@@ -106,6 +107,9 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         }
         work.addAll(StaticPods.withInstanceConfig(seen, cluster));
         work.addAll(StaticPods.upgrade(seen.host(), cluster, first, ApiLists.disturbedAnd(changed)));
+        if (first) {
+            work.addAll(SharedResolver.afterUpload(seen, cluster));
+        }
         ops.addAll(Components.inTurn(Pending.UPGRADE, work, seen, fleet));
         return Decision.change(reason.get(), ops);
     }

@@ -69,13 +69,13 @@ public record KubeadmUpgrade(SimulatedHost host) {
         }
     }
 
-    public void forgetCgroupDriver() {
+    public void forget(String line) {
         var objects = ApiServers.objects(host);
         var old = objects.get(KUBELETS);
         if (old != null) {
             var map = old.deepCopy();
             map.withObject("/data")
-                    .put("kubelet", old.at("/data/kubelet").asText().replaceAll("(?m)^cgroupDriver:.*\n", ""));
+                    .put("kubelet", old.at("/data/kubelet").asText().replaceAll("(?m)^" + line + "\n", ""));
             objects.put(KUBELETS, map);
         }
     }

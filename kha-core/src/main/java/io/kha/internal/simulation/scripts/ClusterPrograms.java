@@ -1,7 +1,9 @@
 package io.kha.internal.simulation.scripts;
 
+import io.kha.internal.nodes.HostPortRules;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.recipe.diagnosis.Probe;
+import io.kha.internal.recipe.diagnosis.SudoRecording;
 import io.kha.internal.recipe.endpoint.VipTaken;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdDaemon;
@@ -101,6 +103,7 @@ public final class ClusterPrograms {
                 new CommandAnswer(
                         HostParts.of(host).runs.state("helm").status() == RunState.Status.RUNNING ? 1 : 0, "", "");
             case RunningPods.NAME -> Program.ok(HostParts.of(host).pods.running(host));
+            case HostPortRules.NAME, SudoRecording.NAME -> Program.ok(""); // neither NAT nor sudo is simulated
             case "host-routes" -> HostNetwork.routes(host, argv.get(4));
             case "by-proxy" ->
                 host.file(argv.get(4)).isFile()

@@ -1,5 +1,6 @@
 package io.kha.internal.simulation.scripts;
 
+import io.kha.internal.recipe.network.SharedResolver;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdReleases;
@@ -69,7 +70,8 @@ final class HostScripts implements Program {
             case "put-back" -> new KubeadmFiles(host).putBack(arguments);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> new ChangeScripts(host).upgradeAddons(input);
-            case "forget-cgroup-driver" -> new KubeadmUpgrade(host).forgetCgroupDriver();
+            case "forget-resolver" -> new KubeadmUpgrade(host).forget(SharedResolver.FIELD);
+            case "forget-cgroup-driver" -> new KubeadmUpgrade(host).forget("cgroupDriver:.*");
             case "etcd-servers" -> new ChangeScripts(host).manifest(input, "kube-apiserver");
             case "renew" -> {
                 KubeadmCertificates.renew(host, List.of("renew", "all"));

@@ -13,7 +13,11 @@ run() {
   for pause in 5 10 15 30 60 ''; do
     [ "$verb" != upgrade ] || forget version=1,status=failed # an installation begins again, or its hooks would never run
     # The output has the chart's notes, which may have passwords.
-    if said=$(use_proxy && helm "$verb" "$release" --namespace "$namespace" --kubeconfig /etc/kubernetes/admin.conf "$@" 2>&1 >/dev/null); then return; fi
+    if said=$(use_proxy && helm "$verb" "$release" --namespace "$namespace" --kubeconfig /etc/kubernetes/admin.conf "$@" 2>&1 >/dev/null); then
+      [[ $said = *'skipping delete of resource because'* ]] || return 0
+      echo "$said" >&2
+      fail "the release $release is uninstalled, but Helm has left the objects above, which it could not read: delete them with kubectl"
+    fi
     [[ -n $pause && $said =~ failed\ calling\ webhook|no\ matches\ for\ kind ]] || break
     sleep "$pause"
   done
@@ -23,6 +27,7 @@ run() {
     while read -r time event; do [[ $time < $began && $time = *Z ]] || echo "$event"; done | tail -n 5 >&2
   case $said in
     *'invalid ownership metadata'*) advice="; to take over objects that were made without Helm, set takeOver" ;;
+    *'HTTP response to HTTPS client'*) advice="; for an OCI registry without TLS, set the chart's plainHttp" ;;
     *'cannot patch'*) advice="; if the object has moved into the chart, fields of the former add-on may clash: remove them with kubectl edit, or delete the object if it holds no data, and apply again" ;;
   esac
   fail "helm $verb has failed for the release $release$advice"

@@ -12,9 +12,21 @@ or_former() {
 If its settings are the cause, correct them with \`kubectl -n kube-system edit configmap $name\`, and in the definition if it has them."
 }
 
+# From 1.37 on kubeadm names the mode, because kube-proxy's default is going to change. Prints the ConfigMap's version.
+name_mode() {
+  local old
+  old=$(system get configmap kube-proxy --ignore-not-found -o yaml) || return
+  [ -z "$old" ] || sed '/^    mode: ""$/s/""/iptables/' <<<"$old" | system replace --validate=false -f - -o 'jsonpath=version={.metadata.resourceVersion}'
+}
+
 if addon daemonset/kube-proxy; then
   [ "$by" = kha ] || wanted=$has
-  roll_kube_proxy "$wanted"
+  minor=${1#v1.} metadata=''
+  if [ "${minor%%.*}" -ge 37 ]; then
+    within 60 'the ConfigMap kube-proxy cannot be changed' name_mode
+    [[ ! $said =~ version=([0-9]+) ]] || metadata="{\"annotations\": {\"io.kha/digest\": \"${BASH_REMATCH[1]}\"}}" # spares the pods a second restart
+  fi
+  roll_kube_proxy "$wanted" "$metadata"
   within 60 'the API does not answer' as_master get nodes --no-headers
   [[ $said = *NotReady* ]] || or_former daemonset/kube-proxy kube-proxy # a DaemonSet's restart stops at a node that is away
 fi

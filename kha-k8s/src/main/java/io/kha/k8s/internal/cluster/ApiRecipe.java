@@ -167,10 +167,12 @@ public final class ApiRecipe {
                 new FlannelSubnets(),
                 new PodsReached(),
                 new PortsLeftFree(),
+                new HostPortsForwarded(),
                 new BothFamilies(),
                 new DnsAsDefined(),
                 new DnsPods(),
                 new DnsLookup(),
+                new AggregatedApis(),
                 new ManifestsServe(manifests));
         return today.stream().map(OlderApi::of).toList();
     }

@@ -51,7 +51,8 @@ final class PodsReached extends ApiCheck {
         return cluster.network().kind() == Cni.Kind.BRIDGE && !defined
                 ? "only the definition's nodes have routes to their pods: add the node, or name it in "
                         + Remedy.LEAVING.in(cluster)
-                : PodTraffic.advice(cluster.network()) + ", and check that net.ipv4.ip_forward is 1 there";
+                : PodTraffic.advice(cluster.network()) + ", and check that net.ipv4.ip_forward is 1 there"
+                        + PodTraffic.offloading(cluster.network());
     }
 
     /** The answer that is none of the pod's. */

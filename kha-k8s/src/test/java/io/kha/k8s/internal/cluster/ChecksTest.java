@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cni;
 import io.kha.DualStack;
 import io.kha.Hosts;
+import io.kha.internal.nodes.HostPortRules;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
@@ -32,6 +33,42 @@ class ChecksTest {
         for (var check : new KubernetesApi().checks()) {
             assertEquals(List.of(), found(check, healthy()), check.id());
         }
+    }
+
+    @Test
+    void aHostPortWithoutItsRule() {
+        assertEquals(
+                List.of("ERROR network/host-ports w1: the pod web/front has no NAT rule for its hostPort 80/TCP, as after a"
+                        + " firewall reload that flushes all rules: recreate the pod: kubectl -n web delete pod front"),
+                hostPorts(false, "btime 10 90"));
+        assertEquals(List.of(), hostPorts(false, "tcp dport 80 dnat to 10.244.0.4:80\nbtime 10 90"));
+        assertEquals(List.of(), hostPorts(true, "btime 10 90"));
+        assertEquals(List.of(), hostPorts(false, ""), "no portmap");
+        assertEquals(List.of(), hostPorts(false, "btime 10 60"), "the pod is newer than the list");
+        assertEquals(List.of(), hostPorts(false, "btime 70 90"), "its status is older than the boot");
+    }
+
+    private static List<String> hostPorts(boolean hostNetwork, String rules) {
+        var pod = "{metadata: {name: front, namespace: web}, spec: {nodeName: w1, hostNetwork: " + hostNetwork
+                + ", containers: [{ports: [{hostPort: 80, protocol: TCP}, {containerPort: 1}]}]}, status: {phase: Running,"
+                + " conditions: [{type: Ready, status: 'True', lastTransitionTime: '1970-01-01T00:01:00Z'}]}}";
+        return found(
+                new HostPortsForwarded(),
+                healthy()
+                        .there(PortsLeftFree.PODS, ApiDocs.list(pod))
+                        .told("w1", HostPortRules.READ, new CommandAnswer(0, rules, "")));
+    }
+
+    @Test
+    void anApiServiceWithoutAServer() {
+        var broken = "{metadata: {name: v1.example.org}, spec: {service: {namespace: web, name: api}},"
+                + " status: {conditions: [{type: Available, status: 'False', reason: ServiceNotFound}]}}";
+        var given = healthy().there(AggregatedApis.PATH, ApiDocs.list(broken, broken.replace("False", "True")));
+        assertEquals(
+                List.of("WARNING api/aggregated: the APIService v1.example.org is unavailable, so deleted namespaces stay"
+                        + " Terminating: ServiceNotFound: check the pods of the Service web/api; if it is gone for good,"
+                        + " run `kubectl delete apiservice v1.example.org`"),
+                found(new AggregatedApis(), given));
     }
 
     @Test
@@ -403,7 +440,8 @@ class ChecksTest {
                         + " service: dial tcp"
                         + " 10.244.0.2:8080: i/o timeout: open what the pods' network needs between the"
                         + " nodes (flannel's vxlan: UDP port 8472), and check that net.ipv4.ip_forward"
-                        + " is 1 there"),
+                        + " is 1 there; if the port is open, a NIC such as VMware's vmxnet3 may corrupt VXLAN checksums:"
+                        + " try `ethtool -K flannel.1 tx-checksum-ip-generic off` on all nodes"),
                 found(new PodsReached(), given.answered(url, 503, dial)));
     }
 
@@ -452,6 +490,7 @@ class ChecksTest {
                                 master("m1"), master("m2"), master("m3"), ApiDocs.node("w1", "True", "", "v1.36.2")))
                 .there(Pods.PATH, ApiDocs.pods())
                 .there(PortsLeftFree.PODS, ApiDocs.pods())
+                .there(AggregatedApis.PATH, ApiDocs.list())
                 .there(DnsChanges.CONFIG, "{}")
                 .there(Warnings.path(Pods.PATH), ApiDocs.list())
                 .there(NODE_LEASES, ApiDocs.list(ApiDocs.lease("m1", "m1", NOW)))

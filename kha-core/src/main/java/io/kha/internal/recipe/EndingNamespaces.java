@@ -1,0 +1,60 @@
+package io.kha.internal.recipe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Addon;
+import io.kha.Problem;
+import io.kha.internal.model.Charts;
+import io.kha.internal.recipe.addons.Purge;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.step.AllAddons;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Namespaces that are being deleted take no objects. Only warnings, since one may be gone by the time of the apply. */
+final class EndingNamespaces {
+    private static final Read.Api TERMINATING = new Read.Api("/api/v1/namespaces?fieldSelector=status.phase%3DTerminating");
+
+    private EndingNamespaces() {}
+
+    static List<Problem> warnings(Reviewer.Draft plan) {
+        var now = PlannedFleet.advisory(plan.fleet());
+        return Stream.<Addon>concat(Charts.of(now.cluster()).stream(), AllAddons.manifests(now.cluster()).stream())
+                .filter(addon -> isInstalled(addon, plan))
+                .flatMap(addon -> Known.asked(() -> warnings(addon, now)).orElse(List.of()).stream())
+                .toList();
+    }
+
+    private static List<Problem> warnings(Addon addon, Fleet now) {
+        return ApiLists.items(now, TERMINATING).stream()
+                .filter(namespace -> Purge.usesNamespace(addon, ApiLists.name(namespace), now))
+                .map(namespace -> Problem.warning(
+                        "add-on " + addon.name(),
+                        "the namespace " + ApiLists.name(namespace)
+                                + " is Terminating, and the apply fails unless it is gone by then" + causes(namespace),
+                        "wait until it is gone; if it stays, repair or delete the APIService or the objects that its conditions name"))
+                .toList();
+    }
+
+    private static boolean isInstalled(Addon addon, Reviewer.Draft plan) {
+        var ids = Stream.of(StepId.CHART, StepId.MANIFESTS, StepId.MANIFESTS_OBJECTS)
+                .map(id -> id.ofAddon(addon.name()))
+                .toList();
+        return plan.steps().stream().anyMatch(step -> ids.contains(step.id()));
+    }
+
+    private static String causes(JsonNode namespace) {
+        return Lists.stream(namespace.at("/status/conditions"))
+                .filter(condition -> condition.path("status").asText().equals("True"))
+                .map(condition -> ". " + Shown.reason(condition.path("message").asText()))
+                .collect(Collectors.joining());
+    }
+}
