@@ -59,7 +59,8 @@ public final class HardeningHolds extends NamedCheck {
                             path + " does not belong to " + NeededOps.ROOT + " (CIS 1.1.19)",
                             "run `chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER + "` on the host")));
         }
-        return Symptom.differences(findings);
+        // The definition itself may go against the benchmark.
+        return Symptom.differences(findings, it -> it.remedy().equals(APPLY));
     }
 
     private static List<String> files(Seen seen, Cluster cluster) {
