@@ -12,7 +12,6 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.step.AsksFurther;
 import io.kha.internal.step.HealthPart;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -26,7 +25,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads on the masters what the API does not tell: load balancers, controllers that are units, and the apiservers of a silent API. */
-final class MasterUnitsPart implements HealthPart, AsksFurther {
+final class MasterUnitsPart implements HealthPart {
     @Override
     public List<Host> hosts(Cluster cluster) {
         return cluster.masters();
@@ -34,7 +33,7 @@ final class MasterUnitsPart implements HealthPart, AsksFurther {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(List.of(Roles.KUBELET));
+        var reads = new ArrayList<Read<?>>(List.of(Roles.KUBELET, readiness(scope.host(), scope.cluster())));
         units(scope.host(), scope.cluster()).values().forEach(unit -> reads.add(unit.read()));
         if (scope.cluster().endpoint().vip().isPresent()) {
             reads.addAll(VipCheck.services(scope.cluster()));
@@ -52,19 +51,6 @@ final class MasterUnitsPart implements HealthPart, AsksFurther {
     }
 
     /** An API that kha cannot reach may still serve, for example where sshd forbids tunnels. */
-    @Override
-    public Map<Host, List<Read<?>>> furtherReads(Fleet fleet) {
-        var reads = new LinkedHashMap<Host, List<Read<?>>>();
-        fleet.answering(fleet.cluster().masters()).stream()
-                .filter(master -> isAsked(fleet.seen(master), fleet))
-                .forEach(master -> reads.put(master, List.of(readiness(master, fleet.cluster()))));
-        return reads;
-    }
-
-    private static boolean isAsked(Seen master, Fleet fleet) {
-        return !fleet.answers(Fleet.API) && master.get(Roles.KUBELET).exists();
-    }
-
     private static Read.Command readiness(Host master, Cluster cluster) {
         var path = Release.of(cluster).previous().readiness();
         var argv = Apiservers.get(Kubeconfig.ADMIN, Names.apiserver(master, cluster), path);
@@ -79,7 +65,7 @@ final class MasterUnitsPart implements HealthPart, AsksFurther {
         if (cluster.endpoint().vip().isPresent()) {
             status.instance(Leader.VIP, name, VipCheck.canHold(seen, cluster));
         }
-        if (isAsked(seen, fleet)) {
+        if (!fleet.answers(Fleet.API) && seen.get(Roles.KUBELET).exists()) {
             var answer = seen.get(readiness(seen.host(), cluster));
             // Without kubectl or a login that works, the answer says nothing of the apiserver.
             if (answer.exit() != CommandAnswer.NO_PROGRAM
