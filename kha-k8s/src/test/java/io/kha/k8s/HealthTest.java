@@ -133,6 +133,12 @@ class HealthTest {
     }
 
     @Test
+    void aDeletedNodeIsAFailure() {
+        assertTrue(fleet.ask("DELETE", "/api/v1/nodes/h4", "", "").found());
+        is(INIT, State.DEGRADED);
+    }
+
+    @Test
     void controllersAndApiserversCount() {
         Stream.of("h1", "h2").forEach(it -> fleet.host(it).delete("/etc/kubernetes/manifests/kube-scheduler.yaml"));
         fleet.advance(Duration.ofMinutes(1));

@@ -21,6 +21,7 @@ import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.StatusPart;
 import io.kha.step.UnknownRead;
+import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 Lists.concat(cluster.masters(), cluster.etcdMembers()),
                 checks.stream().filter(NeedsControlPlane::is).map(Check::id).toList());
         var shown = explained.stream().map(Symptom::finding).toList();
-        var verdict = Optional.of(Verdict.of(live, clean, shown));
+        var verdict = Optional.of(Verdict.of(live, this::hasJoined, clean, shown));
         return new Report(new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict), shown);
     }
 
@@ -117,6 +118,11 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var lost = "; if it is lost for good, move it to " + Remedy.LEAVING.in(cluster) + " and " + Remedy.APPLY.applied(cluster);
         return symptom.root(
                 Rank.SILENT, facts.refuses(host) ? silence : "the host does not answer", remedy + (canLeave ? lost : ""));
+    }
+
+    private boolean hasJoined(String host) {
+        return facts.find(cluster.host(host), Read.file("/etc/kubernetes/kubelet.conf")) instanceof FileState file
+                && file.exists();
     }
 
     private String remedy(Host host) {

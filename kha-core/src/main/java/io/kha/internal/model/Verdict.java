@@ -9,6 +9,7 @@ import io.kha.internal.step.Symptom;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -19,9 +20,10 @@ import java.util.stream.Collectors;
  * @param judged the findings that these values cover; an error that is added later is a fault
  */
 public record Verdict(Health live, boolean faults, boolean differences, Set<Finding> judged) {
-    /** Judges the symptoms, of which a report shows these findings. */
-    public static Verdict of(ClusterStatus status, List<Symptom> symptoms, List<Finding> shown) {
+    /** Judges the symptoms, of which a report shows these findings. A host that has joined is not new, even if its Node is gone. */
+    public static Verdict of(ClusterStatus status, Predicate<String> joined, List<Symptom> symptoms, List<Finding> shown) {
         var excused = new HashSet<>(unjoined(status));
+        excused.removeIf(joined);
         status.hosts().stream().filter(HostStatus::outForRepair).forEach(host -> excused.add(host.name()));
         boolean faults = symptoms.stream()
                 .filter(symptom -> !symptom.is(Symptom.Sign.DIFFERS))
