@@ -1,6 +1,7 @@
 package io.kha.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,6 +39,9 @@ class AdoptionTest extends OnTheLab {
     private static final String PROCESSES =
             "ps -eo pid,comm | grep -E ' (kube-|kubelet|etcd(.real)?$|containerd|coredns|haproxy|pause)'";
 
+    /** The script makes this edit, and the upgrade takes it back. */
+    private static final String EDIT = "kube-scheduler.yaml is edited: --v was set by hand";
+
     private Cluster read() {
         return kha.adopt(Host.of(cluster.masters().get(0).address()));
     }
@@ -59,6 +63,7 @@ class AdoptionTest extends OnTheLab {
         eventually(what, limit, () -> kha.verify(defined).findings().stream()
                 .map(Finding::toString)
                 .filter(finding -> !finding.contains("all DNS pods are on this node"))
+                .filter(finding -> !finding.contains(EDIT))
                 .collect(Collectors.joining("\n")));
     }
 
@@ -147,7 +152,10 @@ class AdoptionTest extends OnTheLab {
     void kubeadmUpgradesEtcdToo() {
         var image = "grep image: /etc/kubernetes/manifests/etcd.yaml";
         var before = script.ssh("master-1", image);
+        assertTrue(kha.verify(kept()).findings().toString().contains(EDIT));
+        assertTrue(kha.plan(upgraded(kept())).destroys().toString().contains("kube-scheduler.yaml (--v)"));
         become(upgraded(kept()));
+        assertFalse(kha.verify(kept()).findings().toString().contains(EDIT));
         masters().forEach(master -> assertNotEquals(before, script.ssh(master, image)));
     }
 

@@ -230,6 +230,7 @@ class DefinedFilesTest {
         master.write(manifest, master.text(manifest).replaceAll(".*(io.kha/patches|oidc-client-id).*\n", ""));
         assertEquals(
                 List.of(
+                        manifest + " is edited: --oidc-client-id was removed by hand",
                         RESOLVER + " has another content, mode or owner than defined",
                         "kube-apiserver is not started with the definition's files and their flags",
                         "the manifest of kube-apiserver was not written with the definition's patches"),

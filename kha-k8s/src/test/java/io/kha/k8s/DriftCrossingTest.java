@@ -61,7 +61,7 @@ class DriftCrossingTest {
     }
 
     static Stream<String> operations() {
-        return sample(OPERATIONS, 6);
+        return sample(OPERATIONS, 8);
     }
 
     @ParameterizedTest
@@ -86,31 +86,35 @@ class DriftCrossingTest {
     }
 
     static Stream<Arguments> deletions() {
-        var files = Stream.concat(
-                        Lists.concat(HandEdit.ALL, OTHERS).stream().map(edit -> Map.entry(edit.host(), edit.path())),
-                        Stream.of("admin", "scheduler", "controller-manager").map(name -> Map.entry("m2", "/etc/kubernetes/" + name + ".conf")))
-                .distinct()
-                .toList();
-        return sample(OPERATIONS.stream()
-                .flatMap(operation -> files.stream().filter(file -> !operation.equals("ENDPOINT") || !file.getValue().equals(DROP_IN)).map(file -> Arguments.of(operation, file.getKey(), file.getValue())))
-                .toList(), 57);
+        var groups = List.of(
+                Stream.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler").map(HandEdit::manifest).toList(),
+                Stream.of("admin", "scheduler", "controller-manager", "kubelet").map(name -> "/etc/kubernetes/" + name + ".conf").toList(),
+                List.of(HandEdit.CONFIG, HandEdit.FLAGS, CONTAINERD, DROP_IN));
+        return sample(OPERATIONS.stream().flatMap(operation -> groups.stream().map(paths -> Arguments.of(operation, paths))).toList(), 25);
     }
 
     @ParameterizedTest
     @MethodSource("deletions")
-    void aDeletedFileComesBackOrIsNamed(String operation, String host, String path) {
+    void deletedFilesComeBackOrAreNamed(String operation, List<String> paths) {
         var start = PREPARED.computeIfAbsent(operation, DriftCrossingTest::prepare);
         var site = start.site().copy();
-        site.fleet.host(host).delete(path);
+        var files = Stream.of("m2", "w1")
+                .map(site.fleet::host)
+                .flatMap(host -> paths.stream().filter(path -> host.file(path).exists()).map(path -> Map.entry(host, path)))
+                .toList();
+        files.forEach(file -> file.getKey().delete(file.getValue()));
         try (var kha = Built.kha(site.fleet)) {
             var plan = start.command().plan().apply(kha, site);
             if (!plan.errors().isEmpty()) {
-                assertTrue(plan.problems().toString().contains(path), () -> plan.errors().toString());
+                assertTrue(paths.stream().anyMatch(plan.problems().toString()::contains), () -> plan.errors().toString());
                 return;
             }
             assertEquals(List.of(), plan.destroys().stream().filter(loss -> loss.kind().equals(Loss.CHANGE_BY_HAND)).toList());
             kha.apply(plan).orThrow();
-            assertTrue(site.fleet.host(host).file(path).exists() || kha.verify(site.definition).findings().toString().contains(path));
+            for (var file : files) {
+                assertTrue(file.getKey().file(file.getValue()).exists()
+                        || kha.verify(site.definition).findings().toString().contains(file.getValue()), file::toString);
+            }
         }
     }
 }

@@ -137,7 +137,10 @@ class ServingCertificatesTest {
                 assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(signed(plain, true)))),
                 "the kubelet of " + WORKER + " answers with a certificate");
         reached(MASTER, WORKER);
-        Converged.to(kha, plain);
+        kha.apply(kha.plan(plain)).orThrow();
+        says(kha.verify(plain).findings(), "--tls-cert-file was set by hand");
+        on(WORKER).write(flags, on(WORKER).text(flags).replace("--tls-cert-file=/srv/own.crt ", ""));
+        Converged.check(kha, plain);
         isWithout(plain);
     }
 

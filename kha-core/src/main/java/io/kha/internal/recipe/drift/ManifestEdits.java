@@ -49,9 +49,9 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             return List.of();
         }
         var noted = group().flatMap(group -> Baseline.noted(group, seen, fleet));
-        var folder = noted.map(lines -> lines.get("certificatesDir"))
-                .or(() -> fleet.cluster().kubeadm().certificatesDir())
-                .orElse(PkiFiles.USUAL);
+        // The definition's certificatesDir may have changed since.
+        var folder = item(pod.container().path("volumeMounts"), "name", group().isEmpty() ? "etcd-certs" : "k8s-certs")
+                .path("mountPath").asText(PkiFiles.USUAL).replaceFirst("/(etcd)?$", "");
         Function<JsonNode, Map<String, String>> given = document -> StaticPod.given(pod.program(), document).settings(folder).values();
         var baseline = new Baseline(
                 noted.map(ManifestEdits::renamed),

@@ -22,3 +22,4 @@ spec:
         - --initial-advertise-peer-urls=${url}:2380
         - --initial-cluster=${members}
         - --initial-cluster-state=${state}
+        - --snapshot-count=10000
