@@ -82,6 +82,15 @@ class EditsByHandTest {
     }
 
     @Test
+    void aWiderSubnetIsAnEditThatNoSettingKeeps() {
+        var wider = new HandEdit("m2", HandEdit.manifest("kube-controller-manager"), "--cluster-cidr", "", "/16", "/15");
+        wider.make(site.fleet);
+
+        assertTrue(wider.isNamed(upgrade()));
+        assertTrue(shown().toString().contains("no setting of the definition can keep it"));
+    }
+
+    @Test
     void secretsAreNotShown() {
         HandEdit.flag("kube-apiserver", "oidc-client-secret", "hunter2").make(site.fleet);
         HandEdit.field("etcd", "", "", "env: [{name: API_TOKEN, value: hunter2}]").make(site.fleet);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,26 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         if (!cluster.masters().contains(seen.host()) || (program.equals("etcd") && !cluster.etcd().isStacked())) {
             return List.of();
         }
-        return new ManifestEdits(StaticPod.of(seen, program), seen, fleet).edits(source);
+        var manifest = new ManifestEdits(StaticPod.of(seen, program), seen, fleet);
+        if (source == Baseline.Source.ANY && Patches.areUnknown(seen.text(manifest.path()), cluster, program)) {
+            return List.of(); // an earlier patch may have set anything, so only the plan that loses a flag names it
+        }
+        return Lists.concat(
+                manifest.edits(source),
+                manifest.subnet("service-cluster-ip-range", "serviceSubnet"),
+                manifest.subnet("cluster-cidr", "podSubnet"));
+    }
+
+    /** kubeadm derives these flags from networks that the definition of a running cluster cannot change. */
+    private List<Edit> subnet(String flag, String field) {
+        var has = pod.flags().get(flag);
+        Predicate<JsonNode> differs = given -> !StaticPod.given(pod.program(), given).flags().containsKey(flag)
+                && !given.path("networking").path(field).asText().equals(has);
+        return has != null
+                        && differs.test(Baseline.document("ClusterConfiguration", fleet))
+                        && Baseline.document(() -> ApiLists.clusterConfiguration(fleet)).filter(differs).isPresent()
+                ? List.of(new Edit(path(), "--" + flag, false, Optional.empty()))
+                : List.of();
     }
 
     private String path() {
