@@ -24,12 +24,17 @@ public record KubeadmFiles(SimulatedHost host) {
     private Stream<String> all() {
         return Stream.of("/etc/kubernetes", "/var/lib/kubelet", "/var/lib/cni", COPY)
                 .flatMap(folder -> host.below(folder).stream())
-                .filter(path -> host.file(path).isFile());
+                .filter(path -> host.file(path).isFile() || isLink(path));
+    }
+
+    /** A real kubelet keeps its certificate behind a link, as recorded hosts show. */
+    private boolean isLink(String path) {
+        return path.endsWith("-current.pem") && !host.file(path).isFile();
     }
 
     /** What kha's {@code node-files} prints. */
     public String survey() {
-        return all().map(path -> Files.isTorn(host.text(path))
+        return all().map(path -> !isLink(path) && Files.isTorn(host.text(path))
                         ? "damaged " + path + "\n"
                         : path.replace(COPY, "").matches(KUBEADMS + "|.*/kubelet-client-current\\.pem")
                                 ? "whole " + path + "\n"
