@@ -1,10 +1,12 @@
 package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Kubeadm;
 import io.kha.Loss;
+import io.kha.Outcome;
 import io.kha.fixtures.Sample;
 import io.kha.internal.util.Lists;
 import java.util.List;
@@ -106,10 +108,15 @@ class DriftCrossingTest {
         try (var kha = Built.kha(site.fleet)) {
             var plan = start.command().plan().apply(kha, site);
             if (!plan.errors().isEmpty()) {
-                assertTrue(paths.stream().anyMatch(plan.problems().toString()::contains), () -> plan.errors().toString());
+                assertTrue(paths.stream().anyMatch(plan.problems().toString()::contains), plan.errors()::toString);
                 return;
             }
             assertEquals(List.of(), plan.destroys().stream().filter(loss -> loss.kind().equals(Loss.CHANGE_BY_HAND)).toList());
+            if (!plan.postponed().isEmpty()) {
+                var outcome = kha.apply(plan);
+                assertFalse(outcome instanceof Outcome.Failed, outcome::toString);
+                plan = start.command().plan().apply(kha, site);
+            }
             kha.apply(plan).orThrow();
             for (var file : files) {
                 assertTrue(file.getKey().file(file.getValue()).exists()

@@ -7,8 +7,9 @@ import io.kha.internal.recipe.addons.OlderCharts;
 import io.kha.internal.recipe.addons.Purge;
 import io.kha.internal.recipe.addons.RefusedPods;
 import io.kha.internal.recipe.agents.NetworkProblems;
-import io.kha.internal.recipe.drift.LostEdits;
 import io.kha.internal.recipe.drift.DriftReview;
+import io.kha.internal.recipe.drift.FilesFirst;
+import io.kha.internal.recipe.drift.LostEdits;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.internal.recipe.host.ClosedPorts;
@@ -44,6 +45,7 @@ public final class Reviews {
             new Review(Topic.FILES_TO_SEND, plan -> NeededFiles.problems(plan.fleet(), plan.steps(), plan.ops())),
             new Review(Topic.REPAIR, RepairReview::problems),
             new Review(Topic.REPAIR, RepairFirst::review),
+            new Review(Topic.REPAIR, FilesFirst::review),
             new Review(Topic.REPAIR, AddonsReview::keepChangesByHand),
             new Review(Topic.FILES_OF_FLAGS, DriftReview::shadowed),
             new Review(Topic.LEFTOVERS, DriftReview::edited),
@@ -82,7 +84,7 @@ public final class Reviews {
         // The others judge the definition's edits, which a renewal leaves pending.
         var reviews = new ArrayList<>(
                 RenewalRecipe.is(plan.recipe())
-                        ? List.of(new Review(Topic.FILES_OF_FLAGS, DriftReview::shadowed), new Review(Topic.DISRUPTION, Outages::warnings))
+                        ? List.of(new Review(Topic.REPAIR, FilesFirst::review), new Review(Topic.FILES_OF_FLAGS, DriftReview::shadowed), new Review(Topic.DISRUPTION, Outages::warnings))
                         : OF_EVERY_PLAN);
         for (var placement : plan.recipe().placements()) {
             var step = placement.step();

@@ -67,6 +67,17 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
                         || (hasDriver(seen, "systemd") && !RuntimeReady.kubeletAsksRuntime(seen, cluster)));
     }
 
+    /** A kubelet that has lost its configuration too gets that of another node, with its cgroup driver. */
+    private static boolean lacksBoth(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return cluster.runtime().engine() == Engine.CONTAINERD
+                && Roles.isNode(seen)
+                && seen.text(NodeFile.CONFIG).isEmpty()
+                && !seen.get(Read.text(TOML)).exists()
+                && !RuntimeReady.kubeletAsksRuntime(seen, cluster)
+                && fleet.answering(cluster.masters()).stream().anyMatch(it -> hasDriver(fleet.seen(it), "systemd"));
+    }
+
     private static boolean hasDriver(Seen seen, String driver) {
         return seen.text(NodeFile.CONFIG).replace("\"", "").contains("cgroupDriver: " + driver);
     }
@@ -76,7 +87,7 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
         var cluster = fleet.cluster();
         var now = PlannedFleet.advisory(fleet).seen(seen.host());
         var ops = new ArrayList<Op>();
-        if (lacksContainerd(now, cluster)) {
+        if (lacksContainerd(now, cluster) || lacksBoth(now, PlannedFleet.advisory(fleet))) {
             ops.addAll(NeededOps.text(seen, Notes.CONTAINERD_RESTART, ""));
             ops.addAll(NeededOps.text(seen, TOML, ContainerdFile.first(!hasDriver(seen, "cgroupfs"), seen, fleet)));
         }

@@ -1,0 +1,74 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Cluster;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.node.NodeFilesWhole;
+import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
+import io.kha.internal.util.Lists;
+import io.kha.step.Placement;
+import io.kha.step.Seen;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Keeps work that needs running nodes from being planned on nodes that have lost their files. */
+public final class FilesFirst {
+    /** These decide by the nodes as they are before the plan, or do not wait for their repair. */
+    private static final List<StepId> LATER = List.of(StepId.STACKED_FLAGS, StepId.SETTINGS_KUBELET_CERTIFICATE);
+
+    private FilesFirst() {}
+
+    public static List<Problem> review(Reviewer.Draft plan) {
+        var fleet = plan.fleet();
+        var steps = plan.recipe().placements().stream().map(Placement::step).toList();
+        var problems = new ArrayList<Problem>();
+        // Resets and restores need no running nodes.
+        if (Lists.only(NodeFilesWhole.class, steps).isEmpty() || Trait.ENDS_RESTORE.isIn(plan.recipe())) {
+            return problems;
+        }
+        for (var host : fleet.answering(Where.nodes(fleet.cluster()))) {
+            var lost = Known.orElse(() -> lost(fleet.seen(host), fleet.cluster()), List.<String>of());
+            if (lost.isEmpty()) {
+                continue;
+            }
+            var what = host.name() + " lacks " + Lists.few(lost);
+            if (Lists.only(FilesRewritten.class, steps).isEmpty()) {
+                var severity = fleet.cluster().masters().contains(host) ? Problem.Severity.ERROR : Problem.Severity.WARNING;
+                problems.add(new Problem(severity, host.name(), what, "first apply " + Remedy.NEW_PLAN.in(fleet) + ", which writes lost files"));
+                continue;
+            }
+            if (lost.contains(NodeFile.CONFIG) && Known.orElse(() -> Pending.upgrade(fleet) && !Pending.hasBegun(fleet), false)) {
+                problems.add(Problem.warning(host.name(), what, "apply the running version first, which writes lost files"));
+            }
+            var kubeconfig = lost.contains(Roles.KUBELET.path());
+            plan.steps().stream()
+                    .filter(step -> LATER.stream().anyMatch(id -> id.is(step))
+                            || (kubeconfig && (StepId.DRAINS_PACED.is(step) || !HostScript.subjects("drain", plan.ops().apply(step)).isEmpty())))
+                    .forEach(step -> plan.postpone(step.id(), what + ", which this plan writes first", "then apply " + Remedy.NEW_PLAN.in(fleet)));
+        }
+        return problems;
+    }
+
+    /** The files without which a program does not run, except those that come back from the copy of an interrupted kubeadm. */
+    private static List<String> lost(Seen seen, Cluster cluster) {
+        var paths = NodeFile.of(seen, cluster).stream()
+                .filter(file -> file.kind() == NodeFile.Kind.MANIFEST || file.path().equals(NodeFile.CONFIG))
+                .map(NodeFile::path)
+                .toList();
+        var whole = LostFiles.listed(seen, "whole");
+        if (paths.isEmpty() || !whole.contains(NodeFile.CLIENT)) {
+            return List.of();
+        }
+        return Lists.with(paths, Roles.KUBELET.path()).stream()
+                .filter(path -> !whole.contains(path) && !whole.contains(Notes.BEFORE_KUBEADM + path))
+                .toList();
+    }
+}
