@@ -1,6 +1,6 @@
 use: ordinary
 arguments: [/etc/kubernetes/manifests/etcd.yaml]
-files: {/var/lib/etcd/member/wal/: null}
+files: {/var/lib/etcd/member/wal/0.wal: null}
 calls: []
 exit: 1
 output: would found an empty cluster

@@ -1,9 +1,10 @@
 # kubeadm must not find the key of a lost certificate, or an empty kubeconfig.
 restarting: m1
 arguments: [/etc/kubernetes/pki/etcd/peer.crt, /etc/kubernetes/scheduler.conf, /etc/kubernetes/manifests/etcd.yaml, /etc/kubernetes/manifests/kube-scheduler.yaml]
-defining: {documents: [printf, '%s', 'kind: "InitConfiguration"'], has_data: [test, -d, /var/lib/etcd/member/wal]}
+defining: {documents: [printf, '%s', 'kind: "InitConfiguration"'], has_data: [compgen, -G, '/var/lib/etcd/member/wal/*.wal']}
 files:
   /var/lib/etcd/member/wal/: {}
+  /var/lib/etcd/member/wal/0.wal: log
   /etc/kubernetes/pki/ca.crt: "both\n"
   /etc/kubernetes/pki/etcd/peer.key: old
   /etc/kubernetes/scheduler.conf: ''

@@ -80,6 +80,7 @@ class NodeDriftTest extends OnTheLab {
     void eachEditIsShown() {
         var files = written("/etc/(kha|systemd|cni|containerd)/.*|/usr/local/(sbin/kha-|lib/systemd/).*|/etc/kubernetes/.*\\.conf");
         var edit = "cp -p $f ${f%/*}/.${f##*/}.kept; case $f in /etc/kubernetes/*) sed -i '/server:/a\\    proxy-url: \"\"' $f;;"
+                + " */hosts.toml) sed -i s/resolve/push/ $f;;"
                 + " *.conflist) sed -i '1s/$/ /' $f;; */config.toml) sed -i '2a oom_score = -1' $f;; *) sed -i '$a # mine' $f;; esac";
         changed(files, edit, () -> named(files, kha.verify(defined()), null));
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Kha;
@@ -71,6 +72,8 @@ class LostFilesTest {
     @Test
     void aRepairBesideAnUpgradeKeepsTheRunningVersion() {
         master.delete(SCHEDULER);
+        master.delete(K8S + "kubelet.conf");
+        says(kha.plan(verbose(Kubeadm.Component.SCHEDULER)).errors(), "the definition changes its settings");
         fleet.failAt(point -> point.op() != null && point.op().describe().contains("kubeadm upgrade"), Fault.exit(1, "stopped"));
         says(kha.apply(kha.plan(UPGRADED)), "stopped");
         says(master.text(SCHEDULER), "v1.34.3");
@@ -81,6 +84,28 @@ class LostFilesTest {
         master.write("/root/kube-scheduler.yaml", master.text(SCHEDULER));
         master.delete(SCHEDULER);
         says(kha.plan(CLUSTER).errors(), "mv /root/kube-scheduler.yaml " + SCHEDULER);
+    }
+
+    @Test
+    void aManifestThatIsNoYamlIsTheCause() {
+        master.write(SCHEDULER, master.text(SCHEDULER) + "\t- [\n");
+        says(kha.verify(CLUSTER), "cause: m2: " + SCHEDULER + " is not a valid");
+        says(kha.plan(CLUSTER).problems(), SCHEDULER + " is not a valid");
+    }
+
+    @Test
+    void aNodeKeepsItsSubnetWithoutTheBridgesFile() {
+        var spare = Host.of("w0", "10.0.0.10");
+        var one = CLUSTER.with(c -> c.masters(CLUSTER.host("m1")).network(Cni.bridge("10.244.0.0/16")));
+        var hosts = Built.fleet(one.with(c -> c.workers(spare, CLUSTER.host("w1"))));
+        var path = "/etc/cni/net.d/10-kha.conflist";
+        var text = hosts.host("w1").text(path);
+        try (var other = Built.kha(hosts)) {
+            other.apply(other.plan(one.with(c -> c.leaving(List.of(spare))))).orThrow();
+            hosts.host("w1").delete(path);
+            Converged.to(other, one);
+        }
+        assertEquals(text, hosts.host("w1").text(path));
     }
 
     @Test

@@ -41,7 +41,8 @@ class LostQuorumTest extends WithSnapshots {
                 member.stop("kha-etcd.service");
             }
         }
-        var cause = found("etcd/health").get(0);
+        var lost = layout.equals("stacked") ? ",node/drift ip-10-0-0-1,node/drift ip-10-0-0-2" : "";
+        var cause = found(("etcd/health" + lost).split(",")).get(0);
         says("etcd has no quorum", cause.what());
         says("ip-10-0-0-1, ip-10-0-0-2", cause.what());
         says("no master has an apiserver that answers; so these checks could not be made: api/endpoint", cause.what());
@@ -53,12 +54,10 @@ class LostQuorumTest extends WithSnapshots {
             host(2).stop("kube-apiserver.service");
             found("etcd/health", "endpoint/vip ip-10-0-0-2", "binaries/units ip-10-0-0-3");
         } else {
-            found("etcd/health", "endpoint/vip ip-10-0-0-2");
+            found(("etcd/health,endpoint/vip ip-10-0-0-2" + lost).split(","));
         }
-        if (!layout.equals("stacked")) {
-            apply(kha.plan(cluster));
-            found();
-        }
+        apply(kha.plan(cluster));
+        found();
     }
 
     @SlowAfterFirstCase

@@ -33,8 +33,7 @@ import java.util.List;
 public final class ConfigsRewritten extends NamedStep implements MaintenanceStep {
     private static final String TOML = ContainerdConfig.PATH;
 
-    /** Exists while pods run with the cgroup driver systemd, on cgroups of version 2. */
-    static final Read.File SLICE = Read.file("/sys/fs/cgroup/kubepods.slice");
+    private static final String PODS = "/sys/fs/cgroup/kubepods";
 
     public ConfigsRewritten() {
         super(StepId.NODE_CONFIGS, "the node has its kubeconfig and containerd's configuration");
@@ -44,7 +43,7 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
     public List<Read<?>> reads(Scope scope) {
         var reads = Lists.<Read<?>>with(Roles.reads(), NodeFilesWhole.FILES, new Read.Unit(Names.KUBELET), Read.text(NodeFile.CONFIG));
         return scope.cluster().runtime().engine() == Engine.CONTAINERD
-                ? Lists.with(reads, Read.text(TOML), Read.text(Notes.CONTAINERD), RuntimeCheck.CONTAINERD, SLICE)
+                ? Lists.with(reads, Read.text(TOML), Read.text(Notes.CONTAINERD), RuntimeCheck.CONTAINERD, Read.file(PODS), Read.file(PODS + ".slice"))
                 : reads;
     }
 
@@ -63,7 +62,7 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
                 && !seen.get(Read.text(TOML)).exists()
                 && !Pending.moveToContainerd(seen, cluster)
                 && (!seen.text(Notes.CONTAINERD).isEmpty()
-                        || seen.get(SLICE).exists()
+                        || podsUseSystemd(seen)
                         || (hasDriver(seen, "systemd") && !RuntimeReady.kubeletAsksRuntime(seen, cluster)));
     }
 
@@ -76,6 +75,11 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
                 && !seen.get(Read.text(TOML)).exists()
                 && !RuntimeReady.kubeletAsksRuntime(seen, cluster)
                 && fleet.answering(cluster.masters()).stream().anyMatch(it -> hasDriver(fleet.seen(it), "systemd"));
+    }
+
+    /** Tells only on cgroups of version 2. A slice may be left from an earlier cluster. */
+    static boolean podsUseSystemd(Seen seen) {
+        return seen.file(PODS + ".slice").exists() && !seen.file(PODS).exists();
     }
 
     private static boolean hasDriver(Seen seen, String driver) {

@@ -4,6 +4,7 @@ import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Brief;
 import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -40,7 +41,7 @@ public final class DriftCheck extends NamedCheck {
 
     private Symptom symptom(String host, Drift drift) {
         return drift.kind() == Drift.Kind.BROKEN
-                ? new Symptom(error(host, drift.sentence(), drift.remedy()), Symptom.Sign.NONE)
+                ? new Symptom(error(host, drift.sentence(), drift.remedy())).root(Brief.Rank.SETTING)
                 : new Symptom(warning(host, drift.sentence(), drift.remedy()), Symptom.Sign.DIFFERS);
     }
 }

@@ -61,7 +61,7 @@ public final class DriftReview {
                             .filter(it -> written.contains(it.path()) && !seen.text(it.path()).isEmpty())
                             .map(it -> Problem.warning(host, it.sentence() + ", and this plan overwrites it",
                                     "if you need what the diff removes, put it into the definition or a drop-in of your own first")),
-                    new Credentials().drift(seen, plan.fleet()).stream()
+                    Stream.concat(new Credentials().drift(seen, plan.fleet()).stream(), Patches.TARGETS.stream().flatMap(pod -> RunningFlags.unreadable(pod, seen).stream()))
                             .map(it -> Problem.warning(host, it.sentence(), it.remedy())));
         });
     }

@@ -12,9 +12,12 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.NodeBack;
 import io.kha.internal.recipe.components.KubeletCertificates;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.settings.SettingsStep;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
@@ -26,7 +29,6 @@ import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
-import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.step.LiveObjects;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -106,7 +108,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         var script = HostScript.of("write-again").restarting(seen.host(), fleet.cluster());
         if (!phases.isEmpty()) {
             script = SettingsStep.script("write-again", now.seen(seen.host()), running(now.seen(seen.host()), now))
-                    .defining("has_data", List.of("test", "-d", EtcdFolder.path(fleet.cluster()) + "/wal"));
+                    .defining("has_data", List.of("compgen", "-G", EtcdFolder.path(fleet.cluster()) + "/wal/*.wal"));
         }
         var changed = phases.contains(Roles.ADMIN.path()) ? List.of(Roles.ADMIN) : List.<Read.File>of();
         ops.add(script.with(phases).attached(Duration.ofMinutes(5), ApiLists.disturbedAnd(changed)));
@@ -116,19 +118,27 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
     /** The definition with the version that the master runs: a repair must not upgrade it. */
     private static Cluster running(Seen seen, Fleet fleet) {
         var cluster = RotationNote.withSigner(seen, fleet);
-        boolean tells = Pending.MANIFESTS.stream().anyMatch(file -> seen.get(file).size() > 0);
-        return (tells ? Stream.of(seen) : masters(fleet))
-                .flatMap(master -> Pending.manifestVersion(master, cluster).stream())
+        var version = Pending.imageVersions(seen)
                 .findFirst()
-                .map(version -> cluster.with(c -> c.kubernetes(version)))
-                .orElse(cluster);
+                .orElseGet(() -> LostFiles.kubelet(seen, cluster).version().toString());
+        return version.equals(cluster.kubernetes().toString()) ? cluster : cluster.with(c -> c.kubernetes(version));
+    }
+
+    /** A repair has no roll back, so it must not be the first to try new settings. */
+    private static boolean hasPendingSettings(NodeFile file, Seen seen, Fleet fleet) {
+        return Stream.of(SettingGroup.values())
+                .filter(group -> file.name().equals("kube-" + group)
+                        || (group == SettingGroup.ENDPOINT && file.kind() == NodeFile.Kind.KUBECONFIG))
+                .anyMatch(group -> SettingNotes.inForce(group, seen, fleet)
+                        .filter(lines -> !lines.equals(SettingNotes.wanted(group, seen.host(), fleet)))
+                        .isPresent());
     }
 
     private static Stream<Seen> masters(Fleet fleet) {
         return Apiservers.existing(fleet).stream().map(fleet::seen);
     }
 
-    private static Optional<Decision> refusal(NodeFile file, Seen seen, Fleet fleet) {
+    private Optional<Decision> refusal(NodeFile file, Seen seen, Fleet fleet) {
         var host = seen.host().name();
         var cluster = fleet.cluster();
         var moved = LostFiles.moved(file, seen);
@@ -138,6 +148,16 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         var copy = "copy the file from another master, put this host's name and address into it, and plan again";
         BiFunction<String, String, Optional<Decision>> refused =
                 (why, remedy) -> Optional.of(Decision.refused(host, file.path() + " is missing, and " + why, remedy));
+        if (!restoring && hasPendingSettings(file, seen, fleet)) {
+            return refused.apply("the definition changes its settings", "first apply the definition without that change");
+        }
+        if (file.kind() == NodeFile.Kind.MANIFEST
+                && (file.name().equals("etcd") ? seen.get(Pending.UPGRADE.read()).exists()
+                        : Pending.imageVersions(seen).findAny().isEmpty() && masters(fleet).flatMap(Pending::imageVersions)
+                                .anyMatch(it -> !it.equals(running(seen, fleet).kubernetes().toString())))) {
+            return refused.apply("an upgrade has not ended, so its version is unknown",
+                    copy + "; or take it from kubeadm's newest folder in /etc/kubernetes/tmp, if that has the version that ran last");
+        }
         if (file.name().equals("etcd")) {
             // Without its data, the member of a new manifest would found an empty cluster.
             var trouble = EtcdData.troubleAtStart(seen, fleet);
@@ -168,6 +188,13 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 .findFirst();
     }
 
+    private static String adapted(String config, Seen seen, Cluster cluster) {
+        var text = config.replaceAll("(?m)^resolvConf: \"?/run/systemd/.*\n", "");
+        return RuntimeReady.reportsDriver(seen, cluster)
+                ? text.replaceAll("(?m)^(cgroupDriver: ).*", "$1" + RuntimeReady.cgroupDriver(seen, cluster))
+                : text;
+    }
+
     private static List<Op> ofKubelet(String path, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var mode = HardenedFiles.mode(cluster);
@@ -175,7 +202,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
             // Another node's file gets the kubelet going. Then the step for its settings has kubeadm write this host's.
             case NodeFile.CONFIG -> List.of(
                     Unfinished.of(SettingGroup.KUBELET).forChangedFile(),
-                    NeededOps.written(path, mode, Content.of(otherConfig(fleet).orElseThrow())));
+                    NeededOps.written(path, mode, Content.of(adapted(otherConfig(fleet).orElseThrow(), seen, cluster))));
             case NodeFile.FLAGS -> List.of(NeededOps.written(path, mode, Content.of(flags(seen, cluster))));
             case NodeFile.CA -> List.of(NeededOps.written(path, mode, CaFiles.CLUSTER.trusted(fleet)));
             case NodeFile.CLIENT -> List.of(

@@ -70,7 +70,7 @@ final class LostFiles implements Comparison {
                 .findFirst()
                 .map(copy -> new Drift(file.path(), Drift.Kind.BROKEN,
                         "is missing, and seems to have been moved to " + copy,
-                        "when the pod may run again, run `" + move(copy, file.path())
+                        "if that is the manifest that ran last, run `" + move(copy, file.path())
                                 + "` on the host; or delete that copy and apply a plan, which writes a new manifest"));
     }
 
@@ -95,7 +95,10 @@ final class LostFiles implements Comparison {
             for (var file : on(seen, fleet.cluster())) {
                 // Only kubeadm reads the instance's configuration.
                 var kind = file.path().equals(StaticPods.INSTANCE_CONFIG) ? Drift.Kind.EDITED : Drift.Kind.BROKEN;
-                all.add(moved(file, seen).orElse(new Drift(file.path(), kind, "is missing or damaged", APPLY)));
+                var remedy = file.kind() == NodeFile.Kind.SHARED
+                        ? "apply a plan, which copies it from another master; if none has it, take it from a backup"
+                        : APPLY;
+                all.add(moved(file, seen).orElse(new Drift(file.path(), kind, "is missing or damaged", remedy)));
             }
             if (ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
                 all.add(new Drift(Roles.KUBELET.path(), Drift.Kind.BROKEN, "is missing or damaged", APPLY));

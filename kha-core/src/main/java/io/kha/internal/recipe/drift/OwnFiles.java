@@ -113,7 +113,7 @@ final class OwnFiles implements Comparison {
         wanted.forEach((path, text) -> Known.orEmpty(() -> difference(seen.text(path), text))
                 .ifPresent(what -> applied(seen, fleet).ifPresent(last -> all.add(new Drift(path, Drift.Kind.EDITED,
                         what + (last.build().equals(Build.current()) ? "" : " (another version of kha applied last)"),
-                        (path.contains("/systemd/") ? "keep settings of your own in a drop-in with another name, and " : "")
+                        (path.contains("/systemd/") && !seen.text(path).isEmpty() ? "keep settings of your own in a drop-in with another name, and " : "")
                                 + LostFiles.APPLY)))));
         return all;
     }

@@ -34,7 +34,7 @@ final class RuntimeConfig implements Comparison {
         if (RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen)).orElse(null) instanceof Decision.Refused it) {
             return broken("does not suit a node: " + it.what(), it.remedy());
         }
-        if (seen.get(ConfigsRewritten.SLICE).exists()
+        if (ConfigsRewritten.podsUseSystemd(seen)
                 && RuntimeReady.kubeletAsksRuntime(seen, cluster)
                 && RuntimeReady.reportsDriver(seen, cluster)
                 && !RuntimeReady.cgroupDriver(seen, cluster).equals("systemd")) {

@@ -69,6 +69,11 @@ public final class Pending {
                 .findFirst();
     }
 
+    /** The versions in the manifests that a host has. */
+    public static Stream<String> imageVersions(Seen seen) {
+        return MANIFESTS.stream().flatMap(file -> Matches.of(IMAGE_VERSION, seen.text(file.path())));
+    }
+
     /** The version in a host's unit, if that is not the definition's. */
     public static Optional<String> unitVersion(UnitProgram program, Seen seen, Cluster cluster) {
         if (!program.hosts(cluster).contains(seen.host())) {

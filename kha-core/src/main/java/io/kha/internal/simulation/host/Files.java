@@ -135,7 +135,7 @@ public final class Files {
     }
 
     /** A path without the links to folders that lie on its way. */
-    private String real(String path) {
+    public String real(String path) {
         for (int slash = path.indexOf('/', 1); linksFolders && slash > 0; slash = path.indexOf('/', slash + 1)) {
             var node = nodes.get(path.substring(0, slash));
             if (node != null && node.kind() == Kind.LINK) {

@@ -2,6 +2,7 @@ package io.kha.internal.simulation.kubeadm;
 
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.Patches;
+import io.kha.internal.render.PkiFiles;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.Files;
 import io.kha.internal.simulation.host.HostParts;
@@ -22,8 +23,11 @@ public record KubeadmFiles(SimulatedHost host) {
             + "|/var/lib/kubelet/([^/]*config\\.yaml|kubeadm-flags\\.env)";
 
     private Stream<String> all() {
-        return Stream.of("/etc/kubernetes", "/var/lib/kubelet", "/var/lib/cni", COPY)
+        var pki = HostParts.of(host).files.real(PkiFiles.FOLDER);
+        return Stream.of("/etc/kubernetes", pki, "/var/lib/kubelet", "/var/lib/cni", COPY)
                 .flatMap(folder -> host.below(folder).stream())
+                .map(path -> path.replace(pki, PkiFiles.FOLDER))
+                .distinct()
                 .filter(path -> host.file(path).isFile() || isLink(path));
     }
 
