@@ -66,6 +66,7 @@ class LostFilesTest {
         var plan = Converged.to(kha, CLUSTER);
         assertEquals(List.of(), plan.destroys());
         assertFalse(plan.diff().contains("kubeadm join"));
+        says(plan.summary(), "restarts");
         assertEquals(toml, fleet.host(host).text(TOML));
     }
 
@@ -106,6 +107,13 @@ class LostFilesTest {
             Converged.to(other, one);
         }
         assertEquals(text, hosts.host("w1").text(path));
+    }
+
+    @Test
+    void withoutAFounderARepairLeavesOtherKubeletsAlone() {
+        fleet.host("m1").delete(K8S + "kha-init.yaml");
+        master.delete("/var/lib/kubelet/config.yaml");
+        Converged.to(kha, CLUSTER);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.drift.ConfigsRewritten;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.step.Fleet;
 import java.util.HashMap;
@@ -24,7 +25,8 @@ final class PlanHosts {
         for (var host : Where.withLeaving(fleet.cluster())) {
             byName.putIfAbsent(host.name(), host);
             var mark = members.contains(host) && !nodes.contains(host) ? Notes.ETCD_FORMED : Roles.KUBELET.path();
-            if (Known.orElse(() -> fleet.seen(host).file(mark).exists(), true)) {
+            if (Known.orElse(() -> fleet.seen(host).file(mark).exists(), true)
+                    || Known.orElse(() -> ConfigsRewritten.lacksKubeconfig(fleet.seen(host), fleet.cluster()), false)) {
                 running.add(host);
             }
         }

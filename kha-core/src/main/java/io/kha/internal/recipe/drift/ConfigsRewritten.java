@@ -48,7 +48,7 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
     }
 
     /** A reset stops the kubelet first, and such a host joins again. */
-    static boolean lacksKubeconfig(Seen seen, Cluster cluster) {
+    public static boolean lacksKubeconfig(Seen seen, Cluster cluster) {
         return !NodeFile.of(seen, cluster).isEmpty()
                 && seen.get(Roles.KUBELET).size() == 0
                 && (seen.get(Roles.KUBELET).exists() || seen.unit(Names.KUBELET).active().startsWith("activ"))

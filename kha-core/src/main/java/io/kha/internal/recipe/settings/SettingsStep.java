@@ -158,7 +158,10 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         List<Op> ops = new ArrayList<>(work(due, seen, fleet));
         var works = !ops.isEmpty();
         for (var group : due) {
-            ops.addAll(SettingNotes.write(group, SettingNotes.wanted(group, seen.host(), fleet), seen));
+            // Without a founder, a first note would tell the other kubelets that they have missed a change.
+            if (group != SettingGroup.KUBELET || SettingNotes.inForce(group, seen, fleet).isPresent()) {
+                ops.addAll(SettingNotes.write(group, SettingNotes.wanted(group, seen.host(), fleet), seen));
+            }
         }
         var interrupted = due.stream()
                 .anyMatch(group -> seen.get(Unfinished.of(group).read()).exists());
