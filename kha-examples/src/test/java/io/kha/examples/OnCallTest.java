@@ -82,7 +82,7 @@ class OnCallTest extends OnTheLab {
     void aFullDisk() {
         var master = masters.get(0);
         try {
-            script.ssh(master, "fallocate -l $(df -B1 --output=avail /var/lib | tail -1) /var/lib/filler");
+            script.ssh(master, "fallocate -l $(($(df -m --output=avail /var/lib | tail -1) - 16))M /var/lib/filler");
             begins("DEGRADED, can take", master + ": the disk is full", "`du ");
         } finally {
             // Without the restart, the kubelet keeps DiskPressure for five minutes.
