@@ -67,12 +67,12 @@ class OnCallTest extends OnTheLab {
         try {
             script.crash(masters.toArray(String[]::new));
             script.boot(masters.toArray(String[]::new));
-            onMasters("timeout 90 sh -c 'until journalctl -u kubelet --since -1min | grep -q CreatePodSandboxError.*etcd; do sleep 1; done'");
-            var report = begins("API DOWN", String.join(", ", masters) + ": containerd cannot start etcd.*runc", "journalctl");
-            var plan = kha.plan(defined).summary();
-            System.out.println(plan);
-            verdicts.add(() -> assertTrue(plan.contains("containerd cannot start etcd"), plan));
-            verdicts.add(() -> assertFalse((report.findings() + plan).contains("kha.restore"), plan));
+            var report = begins("API DOWN", String.join(", ", masters) + ": .*runc is missing or damaged", "kha.plan(cluster)");
+            var plan = kha.plan(defined);
+            System.out.println(plan.summary());
+            verdicts.add(() -> assertFalse((report.findings() + plan.summary()).contains("kha.restore"), report::toString));
+            assertTrue(plan.summary().contains("no drain"), plan::summary);
+            kha.apply(plan, Progress.console()).orThrow();
         } finally {
             onMasters(RUNC + "mv $runc.good $runc && sync");
         }

@@ -52,6 +52,19 @@ class RootCauseTest extends WithSnapshots {
     }
 
     @Test
+    void aRuncThatKhaHasSentIsPutBackWithoutADrain() {
+        for (var master : List.of(host(0), host(1), host(2))) {
+            master.delete("/usr/local/sbin/runc");
+            master.stop(KUBELET);
+        }
+        var plan = kha.plan(cluster);
+        says("no drain", plan.summary());
+        apply(plan);
+        assertTrue(host(0).hasProgram("runc"));
+        kha.verify(cluster).orThrow();
+    }
+
+    @Test
     void damagedDataStillLeadsToARestore() {
         etcdIsDownAndLogs("etcd /var/log/pods/etcd/3.log panic: freepages: failed to get all reachable pages");
         says("kha.restore", begins("API DOWN", MASTERS + ": etcd exits: panic: freepages", "kha.diagnose"));
@@ -111,6 +124,7 @@ class RootCauseTest extends WithSnapshots {
         var report = begins("API DOWN", "ip-10-0-0-1, ip-10-0-0-2: no answer", "kha.backup(cluster, backup, \"ip-10-0-0-3\")");
         says("ERROR host/answers ip-10-0-0-1, ip-10-0-0-2: ", report);
         says("kha.restore", report);
+        assertFalse(report.toString().contains("leaders"), report::toString);
         says("plan again (likewise ip-10-0-0-2)\n", kha.plan(cluster).summary());
     }
 

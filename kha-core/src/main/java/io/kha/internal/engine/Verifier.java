@@ -76,7 +76,10 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         }
         status.readFurther(survey, fleet);
         var live = status.status(fleet, facts);
-        var leaders = StatusText.line(live.leaders());
+        // Others may still name a leader that has just died.
+        var leaders = StatusText.line(live.leaders().stream()
+                .filter(leader -> fleet.answering(cluster.hosts()).stream().map(Host::name).anyMatch(leader.hosts()::contains))
+                .toList());
         var clean = findings.symptoms().stream()
                 .map(found -> new Symptom(
                         facts.redactor().clean(found.finding()),

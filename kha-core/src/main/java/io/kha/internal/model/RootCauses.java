@@ -137,8 +137,11 @@ public final class RootCauses {
         var hosts = equal.stream().map(it -> it.finding().host()).distinct().toList();
         var where = hosts.size() > NAMED ? Lists.few(hosts) : String.join(", ", hosts);
         int count = equal.stream().mapToInt(it -> it.brief().consequences()).sum();
-        var what = hosts.size() == 1 ? first.brief().detail() : common.what();
-        var remedy = hosts.size() == 1 ? first.finding().remedy() : common.remedy();
+        var what = first.brief().detail();
+        var remedy = first.finding().remedy();
+        if (hosts.size() > 1 && !(what.equals(common.what()) && remedy.equals(common.remedy()))) {
+            what = "for example, " + what; // the words are those of the first host
+        }
         // Nobody would find a remedy at the end of several lines of text.
         return common.severity() + " " + (common.check() + " " + where).strip() + ": " + what
                 + (what.length() > LONG || remedy.length() > 2 * SHORT ? ":\n    " : ": ") + remedy

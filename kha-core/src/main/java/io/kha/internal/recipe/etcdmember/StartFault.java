@@ -6,6 +6,7 @@ import io.kha.internal.logs.LastErrors;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Brief.Rank;
@@ -155,7 +156,9 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
                     : ofUnit(seen, EtcdUnit.NAME, Rank.COMPONENT).filter(fault -> fault.cure() == Cure.APPLY);
         }
         return seen.get(StackedEtcd.MANIFEST).exists()
-                ? ofNode(seen, cluster)
+                ? Known.orEmpty(() -> ContainerdPlaced.damagedRunc(seen))
+                        .map(what -> new StartFault(Rank.RUNTIME, what, "put a working runc there", Cure.APPLY))
+                        .or(() -> ofNode(seen, cluster))
                 : Optional.of(new StartFault(
                         Rank.SETTING, StackedEtcd.MANIFEST.path() + " is missing", "put the file back", Cure.APPLY));
     }

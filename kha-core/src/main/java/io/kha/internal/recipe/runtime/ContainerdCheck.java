@@ -4,7 +4,9 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Symptom;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -21,11 +23,12 @@ public final class ContainerdCheck extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         var cluster = fleet.cluster();
-        return fleet.answering(ContainerdNeed.hosts(cluster)).stream()
+        return Symptom.findings(fleet.answering(ContainerdNeed.hosts(cluster)).stream()
                 .map(fleet::seen)
                 .filter(seen -> seen.get(Roles.KUBELET).exists() && ContainerdNeed.isFromKha(seen, cluster))
                 .flatMap(seen -> finding(seen, cluster).stream())
-                .toList();
+                .map(found -> new Symptom(found).root(found.severity() == Finding.Severity.ERROR ? Rank.SETTING : Rank.NONE))
+                .toList());
     }
 
     private Optional<Finding> finding(Seen seen, Cluster cluster) {
@@ -37,6 +40,7 @@ public final class ContainerdCheck extends NamedCheck {
                 .flatMap(project -> sent.missing(project, seen).stream())
                 .findFirst()
                 .map(path -> error(name, path + " is missing, so the node may not start or stop pods", remedy))
+                .or(() -> ContainerdPlaced.damagedRunc(seen).map(what -> error(name, what, remedy)))
                 .or(() -> refusal.map(Decision.Refused::what)
                         .or(() -> ContainerdPlaced.reason(seen, cluster))
                         .map(what -> warning(name, what, remedy)));

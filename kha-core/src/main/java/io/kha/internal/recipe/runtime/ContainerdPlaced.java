@@ -1,7 +1,9 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.OsRelease;
@@ -98,7 +100,19 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
                 && !SentPrograms.of(seen)
                         .differing(RuntimeProject.CONTAINERD, seen)
                         .isEmpty();
-        return seen.get(Roles.KUBELET).exists() && unit.exists() && !broken && !RuncOnKernel.failsNow(seen);
+        return seen.get(Roles.KUBELET).exists() && unit.exists() && !broken && !RuncOnKernel.failsNow(seen) && damagedRunc(seen).isEmpty();
+    }
+
+    /** Says so if the runc that kha has sent was changed, and now does not run or starts no control plane. No drain could end then. */
+    public static Optional<String> damagedRunc(Seen seen) {
+        var sent = SentPrograms.of(seen);
+        return sent.differing(RuntimeProject.RUNC, seen).stream()
+                .findFirst()
+                .filter(path -> sent.byPath().containsKey(path)
+                        && sent.differing(RuntimeProject.CONTAINERD, seen).isEmpty())
+                .filter(path -> RuntimeProject.RUNC.told(seen).isEmpty()
+                        || Known.orElse(() -> Roles.isMaster(seen) && seen.get(RunningPods.READ).out().isBlank(), false))
+                .map(path -> path + " is missing or damaged, so no container starts");
     }
 
     /** Why a node has to be drained for {@link #ops}; empty if it does not. */
