@@ -71,7 +71,7 @@ class OnCallTest extends OnTheLab {
             var plan = kha.plan(defined);
             System.out.println(plan.summary());
             verdicts.add(() -> assertFalse((report.findings() + plan.summary()).contains("kha.restore"), report::toString));
-            assertTrue(plan.summary().contains("no drain"), plan::summary);
+            assertFalse(plan.summary().contains("drains"), plan::summary);
             kha.apply(plan, Progress.console()).orThrow();
         } finally {
             onMasters(RUNC + "mv $runc.good $runc && sync");

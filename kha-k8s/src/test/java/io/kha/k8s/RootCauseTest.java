@@ -58,7 +58,7 @@ class RootCauseTest extends WithSnapshots {
             master.stop(KUBELET);
         }
         var plan = kha.plan(cluster);
-        says("no drain", plan.summary());
+        assertFalse(plan.summary().contains("drains"), plan::summary);
         apply(plan);
         assertTrue(host(0).hasProgram("runc"));
         kha.verify(cluster).orThrow();
@@ -66,7 +66,7 @@ class RootCauseTest extends WithSnapshots {
 
     @Test
     void damagedDataStillLeadsToARestore() {
-        etcdIsDownAndLogs("etcd /var/log/pods/etcd/3.log panic: freepages: failed to get all reachable pages");
+        etcdIsDownAndLogs("etcd /var/log/pods/etcd/3.log panic: freepages: page 7 has unexpected type/flags");
         says("kha.restore", begins("API DOWN", MASTERS + ": etcd exits: panic: freepages", "kha.diagnose"));
     }
 
@@ -87,6 +87,8 @@ class RootCauseTest extends WithSnapshots {
         assertFalse(report.toString().contains("nodes/healthy"), report::toString);
         says("kubelet/starts ip-10-0-0-6: ", report.findings());
         says("nodes/healthy ip-10-0-0-6: ", report.findings());
+        host(5).stop("kha-nginx.service");
+        says("proxy for the API does not run", kha.verify(cluster));
         apply(kha.plan(cluster));
         kha.verify(cluster).orThrow();
     }

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Runs checks: reads everything they need at once, then asks each for its findings. */
 record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory, Instant now) {
@@ -92,7 +93,9 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 explained,
                 cluster.hosts(),
                 Lists.concat(cluster.masters(), cluster.etcdMembers()),
-                checks.stream().filter(NeedsControlPlane::is).map(Check::id).toList());
+                asked.stream()
+                        .filter(NeedsControlPlane::is)
+                        .collect(Collectors.toMap(Check::id, it -> it.hosts(cluster).contains(Fleet.API), Boolean::logicalAnd)));
         var shown = explained.stream().map(Symptom::finding).toList();
         var verdict = Optional.of(Verdict.of(live, this::hasJoined, clean, shown));
         return new Report(new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict), shown);

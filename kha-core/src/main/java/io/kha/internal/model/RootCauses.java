@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 /** The findings of a report as people read them: root causes first, consequences counted, and equal ones once. Immutable. */
 public final class RootCauses {
     /** For a report that knows nothing about causes. */
-    public static final RootCauses UNKNOWN = new RootCauses(List.of(), List.of(), List.of(), List.of());
+    public static final RootCauses UNKNOWN = new RootCauses(List.of(), List.of(), List.of(), Map.of());
 
     /** The place of a plan's warning that names a root cause. */
     public static final String IN_PLAN = "cause";
@@ -32,17 +32,17 @@ public final class RootCauses {
     private final Map<Finding, Symptom> known = new HashMap<>();
     private final Map<String, String> addresses = new HashMap<>();
     private final List<String> central;
-    private final List<String> dependent;
+    private final Map<String, Boolean> dependent;
 
     /**
      * @param central the masters and etcd's members
-     * @param dependent the ids of the checks that look at what runs, and so find consequences
+     * @param dependent the ids of the checks that look at what runs, and so find consequences; true for those that ask the API
      */
-    public RootCauses(List<Symptom> symptoms, List<Host> hosts, List<Host> central, List<String> dependent) {
+    public RootCauses(List<Symptom> symptoms, List<Host> hosts, List<Host> central, Map<String, Boolean> dependent) {
         symptoms.forEach(symptom -> known.put(symptom.finding(), symptom));
         hosts.forEach(host -> addresses.put(host.name(), host.address()));
         this.central = Lists.with(central, Fleet.API).stream().map(Host::name).toList();
-        this.dependent = List.copyOf(dependent);
+        this.dependent = Map.copyOf(dependent);
     }
 
     /** The lines below a report's first. */
@@ -99,13 +99,18 @@ public final class RootCauses {
             return false;
         }
         boolean stopped = rank == Rank.RUNTIME || rank == Rank.KUBELET;
-        boolean follows = stopped || dependent.contains(other.finding().check());
+        boolean follows = stopped || dependent.containsKey(other.finding().check());
         var hosts = other.brief().hosts();
         boolean there = !hosts.isEmpty() && cause.hosts().containsAll(hosts);
         return switch (cause.rank()) {
-            case OPERATION -> follows;
+            case OPERATION -> follows && rank != Rank.RUNTIME;
             case QUORUM -> false; // it has taken in its consequences, and what is left may be its cause
             case COMPONENT -> there && other.is(Sign.NEEDS_QUORUM);
+            // Units such as keepalived or an external etcd need no kubelet, so they fail for reasons of their own.
+            case SETTING, RUNTIME, KUBELET ->
+                there && (stopped
+                        || dependent.getOrDefault(other.finding().check(), false)
+                        || cause.cause().equals(other.brief().cause()));
             default -> there && follows;
         };
     }

@@ -39,7 +39,7 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
     private static final List<String> LOGGING = List.of("etcd", "kubelet");
     private static final Read.Command LOGS = LastErrors.read(LastErrors.LATELY, LOGGING);
     private static final Pattern NOT_THE_DATA = Pattern.compile("certificate|\\.crt|\\.key|tls:|no space left"
-            + "|read-only file system|permission denied|address already in use|cannot assign|flag|at step EXEC");
+            + "|read-only file system|permission denied|address already in use|cannot assign|flag provided|for flag|verify flags|at step EXEC");
 
     public enum Cure {
         APPLY,
