@@ -57,6 +57,7 @@ class RootCauseTest extends WithSnapshots {
             master.delete("/usr/local/sbin/runc");
             master.stop(KUBELET);
         }
+        begins("API DOWN", MASTERS + ": /usr/local/sbin/runc is missing or damaged", "kha.plan(cluster)");
         var plan = kha.plan(cluster);
         assertFalse(plan.summary().contains("drains"), plan::summary);
         apply(plan);
