@@ -53,6 +53,15 @@ fetch_part() {
     mv "$folder.new" "$folder"
 }
 
+# fetch_for_base PACKAGE FOLDER: its archive, and those of its dependencies that the nodes' base lacks.
+fetch_for_base() {
+    need_lists "$lab_suite"
+    rm -rf "$2.new"; mkdir -p "$2.new/partial"
+    private_apt "$lab_suite" apt-get install --download-only --no-install-recommends -o Debug::NoLocking=true \
+        -o Dir::State::status="$(layer base)/var/lib/dpkg/status" -o Dir::Cache::archives="$2.new" "$1"
+    mv "$2.new" "$2"
+}
+
 # need_lists SUITE: package lists not older than a day.
 need_lists() {
     local stamp=$lab_cache/apt/$1/updated

@@ -187,6 +187,25 @@ node_unmount() { cgroup_kill "$1"; unmount "$(node_root "$1")"; unmount "$(disk_
 # node_wipe NODE: another machine takes its place.
 node_wipe() { node_crash "$1"; node_remove "$1"; node_make "$1"; write_known_hosts; node_boot "$1"; }
 
+node_snapshot() { disk_flush "$1"; node_copy_disk "$1" "$(disk_file "$1")"{,.snapshot}; }
+
+node_revert() {
+    [ -e "$(disk_file "$1").snapshot" ] || fail "$1 has no snapshot" "Take one: $0 snapshot $1"
+    node_copy_disk "$1" "$(disk_file "$1")"{.snapshot,}
+}
+
+# node_copy_disk NODE FROM TO: into a new file, because an earlier loop device may still hold the old one.
+node_copy_disk() { node_crash "$1"; node_unmount "$1"; cp --sparse=always "$2" "$3.new"; mv "$3.new" "$3"; node_boot "$1"; }
+
+# node_add_package NODE PACKAGE
+node_add_package() {
+    local folder; folder=$(part "$lab_suite" "$2-for-$(basename "$(layer base)")")
+    [ "$family" = debian ] || fail "only nodes of the family debian take such a package"
+    [ -d "$folder" ] || long "fetching $2 from Debian $lab_suite" fetch_for_base "$2" "$folder"
+    # shellcheck disable=SC2016  # for the node's shell
+    tar -C "$folder" -cf - . | node_ssh "$1" 'cd "$(mktemp -d)" && tar -xf - && dpkg --force-unsafe-io -i ./*.deb && rm -r "$PWD"'
+}
+
 node_remove() {
     disk_cut "$1" # nothing has to be written any more
     node_unmount "$1"

@@ -29,6 +29,19 @@ final class LabScript {
         run(Stream.concat(Stream.of("reboot"), Stream.of(hosts)).toArray(String[]::new));
     }
 
+    /** Copies the host's disk, and restarts it for that. */
+    void snapshot(String host) {
+        run("snapshot", host);
+    }
+
+    void revert(String host) {
+        run("revert", host);
+    }
+
+    void install(String host, String debianPackage) {
+        run("install", host, debianPackage);
+    }
+
     void cut(String host) {
         run("cut", host);
     }
