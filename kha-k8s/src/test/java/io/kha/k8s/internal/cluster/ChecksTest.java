@@ -82,6 +82,18 @@ class ChecksTest {
     }
 
     @Test
+    void withoutAnyReadyApiserverTheLoadBalancerIsNotBlamed() {
+        var given = healthy().answered(SERVER + "/readyz", 500, "");
+        for (int master = 71; master <= 73; master++) {
+            given = given.answered("https://192.168.60." + master + ":6443/readyz", 500, "");
+        }
+        assertEquals(
+                "ERROR api/endpoint: the API does not answer at its endpoint 192.168.60.80:8443: the answer is 500:"
+                        + " check kube-apiserver and etcd on the masters, since none has a ready apiserver",
+                found(new EndpointAnswers(), given).get(0));
+    }
+
+    @Test
     void oneMastersApiserverIsNotReady() {
         var given = healthy().answered("https://192.168.60.72:6443/readyz", 500, "[-]etcd failed");
         assertEquals(
