@@ -126,7 +126,7 @@ class MeddledHostsTest extends OnTheLab {
     @Order(2)
     void aRecordingSudoIsNamed() {
         var recordings = "find /var/log/sudo-io -name timing | wc -l";
-        try (var ops = Kha.over(lab.ssh("ops"))) {
+        try (var ops = Kha.over(lab.ssh("ops").sudo())) {
             script.ssh(MASTER, "echo 'Defaults log_output' >/etc/sudoers.d/recorded");
             says(of(ops.checkHosts(defined()), "host/sudo"), MASTER, "sudo records", "NOLOG_OUTPUT");
             script.ssh(MASTER, "echo 'ops ALL=(ALL) NOPASSWD:NOLOG_INPUT:NOLOG_OUTPUT: ALL' >>/etc/sudoers.d/recorded");
@@ -141,8 +141,8 @@ class MeddledHostsTest extends OnTheLab {
     @Test
     @Order(3)
     void anExpiredPasswordGetsAdviceThatHelps() {
-        try (var ops = Kha.over(lab.ssh("ops"));
-                var later = Kha.over(lab.ssh("ops"))) {
+        try (var ops = Kha.over(lab.ssh("ops").sudo());
+                var later = Kha.over(lab.ssh("ops").sudo())) {
             script.ssh(WORKER, "chage --lastday 1 --maxdays 30 ops");
             var errors = ops.plan(defined()).errors().toString();
             says(errors, WORKER, "expired", "chage");
@@ -231,6 +231,7 @@ class MeddledHostsTest extends OnTheLab {
             says(plan(merged(FLAG.replace("3h", "4h"))).errors(), shadow);
         } finally {
             script.ssh(MASTER, "rm " + APISERVER + ".bak");
+            clean(defined(), "healthy without the copy, which restarts the pod", Duration.ofMinutes(3));
         }
     }
 
