@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.node.NodeFilesWhole;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
@@ -18,6 +19,7 @@ import io.kha.step.Placement;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Keeps work that needs running nodes from being planned on nodes that have lost their files. */
 public final class FilesFirst {
@@ -39,14 +41,15 @@ public final class FilesFirst {
             if (lost.isEmpty()) {
                 continue;
             }
+            var severity = fleet.cluster().masters().contains(host) ? Problem.Severity.ERROR : Problem.Severity.WARNING;
             var what = host.name() + " lacks " + Lists.few(lost);
             if (Lists.only(FilesRewritten.class, steps).isEmpty()) {
-                var severity = fleet.cluster().masters().contains(host) ? Problem.Severity.ERROR : Problem.Severity.WARNING;
                 problems.add(new Problem(severity, host.name(), what, "first apply " + Remedy.NEW_PLAN.in(fleet) + ", which writes lost files"));
                 continue;
             }
-            if (lost.contains(NodeFile.CONFIG) && Known.orElse(() -> Pending.upgrade(fleet) && !Pending.hasBegun(fleet), false)) {
-                problems.add(Problem.warning(host.name(), what, "apply the running version first, which writes lost files"));
+            var stopsApi = Stream.of(Apiservers.MANIFEST.path(), NodeFile.CONFIG, Roles.KUBELET.path()).anyMatch(lost::contains);
+            if (stopsApi && Known.orElse(() -> Pending.upgrade(fleet) && !Pending.hasBegun(fleet), false)) {
+                problems.add(new Problem(severity, host.name(), what, "apply the running version first, which writes lost files"));
             }
             var kubeconfig = lost.contains(Roles.KUBELET.path());
             plan.steps().stream()
