@@ -32,7 +32,7 @@ trap clean_up EXIT
 # not_started: fails with the reason. Bad data makes etcd exit by itself.
 not_started() {
   local status=0 cause='so this data may be damaged'
-  kill -0 "$etcd" 2>/dev/null || wait "$etcd" || status=$?
+  if kill -0 "$etcd" 2>/dev/null; then suspect='' cause='or is too slow'; else wait "$etcd" || status=$?; fi
   if [ $status = 137 ] || grep -qE 'no space left|disk quota exceeded' log; then suspect='' cause='because the host is short of memory or disk space'; fi
   fail "etcd does not start on a copy of $member, $cause:"$'\n'"$(grep -E 'panic|fatal| C \|' log | head -n 3 || true; tail -n 5 log)"
 }

@@ -45,7 +45,7 @@ else
   }
   # Whether any repository gave its lists. The last line about a file counts: one with a bad signature has Get, and then Err.
   answered() {
-    awk '/^(Hit|Get|Ign|Err):/ { n = substr($1, 5); last[n] = substr($1, 1, 3); sub(/\/.*/, "", $3); of[n] = $2 " " $3 }
+    awk '/^(Hit|Get|Ign|Err):/ && $3 != "Mirrorlist" { n = substr($1, 5); last[n] = substr($1, 1, 3); sub(/\/.*/, "", $3); of[n] = $2 " " $3 }
       END { for (n in last) if (last[n] == "Err") bad[of[n]] = 1
         for (n in last) if (last[n] ~ /Hit|Get/ && !(of[n] in bad)) exit 0
         exit 1 }' <<<"$lists"
