@@ -61,16 +61,16 @@ final class Redundancy {
         if (apiservers.working() == 0 && !endpoint.containsValue(true)) {
             return withoutApi(etcd, apiservers);
         }
-        if (endpoint.containsValue(false)) {
+        if (endpoint.containsValue(false) && usesEndpoint()) {
             return down("the endpoint " + cluster.endpoint().hostPort() + " does not answer");
         }
         var groups = new ArrayList<>(List.of(etcd, apiservers));
         groups.add(onMasters(Leader.CONTROLLER_MANAGER, "controller manager"));
         groups.add(onMasters(Leader.SCHEDULER, "scheduler"));
         var address = cluster.endpoint().address();
-        if (cluster.endpoint().vip().isPresent()) {
+        if (cluster.endpoint().vip().isPresent() && usesEndpoint()) {
             groups.add(onMasters(Leader.VIP, "load balancer"));
-        } else if (cluster.masters().stream().anyMatch(master -> master.address().equals(address))) {
+        } else if (usesEndpoint() && cluster.masters().stream().anyMatch(master -> master.address().equals(address))) {
             groups.add(new Group("master as its endpoint", 1, 1, 0, 1));
         }
         groups.sort(Comparator.comparingInt(Group::leastSpare));
@@ -105,6 +105,10 @@ final class Redundancy {
             return down("no apiserver is ready");
         }
         return unknown();
+    }
+
+    private boolean usesEndpoint() {
+        return told(HealthPart.NEW_ENDPOINT).isEmpty();
     }
 
     private Health unknown() {
@@ -156,6 +160,7 @@ final class Redundancy {
                 .flatMap(member -> member.alarms().stream())
                 .map(alarm -> "etcd has the alarm " + alarm);
         var leaders = status.leaders().stream()
+                .filter(leader -> usesEndpoint() || !leader.component().equals(Leader.VIP))
                 .filter(leader -> leader.known() && leader.host().isEmpty())
                 .map(leader -> leader.component() + " has " + leader.hosts().size() + " leaders");
         var nodes = status.hosts().stream()
@@ -171,6 +176,7 @@ final class Redundancy {
         var kubelets = new HashMap<String, String>();
         status.hosts().forEach(host -> host.kubelet().ifPresent(version -> kubelets.put(host.name(), version)));
         return !unjoined.isEmpty()
+                || !usesEndpoint()
                 || status.otherNodes().stream().anyMatch(HostStatus::leaving)
                 || cluster.hosts().stream().anyMatch(host -> Stream.ofNullable(kubelets.get(host.name()))
                         .anyMatch(version -> !KubeletSkew.isAsDefined(version, host, cluster)));

@@ -15,17 +15,21 @@ import io.kha.Hardening;
 import io.kha.Health.State;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.Kubeadm;
 import io.kha.Manifests;
 import io.kha.Metrics;
 import io.kha.SnapshotTimer;
 import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Down, degraded or only different, and the failures that a cluster can take: verify, status, metrics and the drill agree. */
 class HealthTest {
@@ -176,5 +180,32 @@ class HealthTest {
         is(one, ONE_DEAD);
         fleet.crash(fleet.host("h5"));
         is(one, "API DOWN: etcd has no quorum");
+    }
+
+    static Stream<Consumer<Cluster.Builder>> refusedEdits() {
+        return Stream.of(
+                c -> c.endpoint(Endpoint.vip("10.0.0.80")),
+                c -> c.endpoint(Endpoint.nodeProxy().port(7555)),
+                c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("token-auth-file", "/etc/kubernetes/pki/tokens"))),
+                c -> c.masters(hosts(2, 3)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("refusedEdits")
+    void anEditThatPlansRefuseOnlyDiffers_andHidesNoFailure(Consumer<Cluster.Builder> edit) {
+        is(INIT.with(edit), State.DIFFERS);
+        fleet.crash(fleet.host("h1"));
+        fleet.advance(Duration.ofMinutes(2));
+        is(INIT.with(edit), State.DEGRADED);
+    }
+
+    @Test
+    void aLostFileOfAFlagInForceIsAFailure() {
+        var path = "/etc/kubernetes/pki/tokens";
+        var with = INIT.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("token-auth-file", path))));
+        INIT.masters().forEach(it -> fleet.host(it.name()).write(path, "a,b,c\n"));
+        kha.apply(kha.plan(with)).orThrow();
+        fleet.host("h2").delete(path);
+        is(with, State.DEGRADED);
     }
 }

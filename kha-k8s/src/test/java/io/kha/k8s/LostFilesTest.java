@@ -55,6 +55,7 @@ class LostFilesTest {
     @ParameterizedTest
     @CsvSource({
         "m2, manifests/etcd.yaml manifests/kube-apiserver.yaml admin.conf scheduler.conf pki/apiserver.key pki/etcd/peer.crt pki/ca.key",
+        "m2, pki/sa.pub pki/etcd/healthcheck-client.key",
         "w1, pki/ca.crt /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env /var/lib/kubelet/pki/kubelet-client-current.pem",
         "w1, kubelet.conf " + TOML + " " + INSTANCE
     })
@@ -75,6 +76,9 @@ class LostFilesTest {
         master.delete(SCHEDULER);
         master.delete(K8S + "kubelet.conf");
         says(kha.plan(verbose(Kubeadm.Component.SCHEDULER)).errors(), "the definition changes its settings");
+        says(kha.plan(UPGRADED).errors(), "apply the running version first");
+        Converged.to(kha, CLUSTER);
+        master.delete(SCHEDULER);
         fleet.failAt(point -> point.op() != null && point.op().describe().contains("kubeadm upgrade"), Fault.exit(1, "stopped"));
         says(kha.apply(kha.plan(UPGRADED)), "stopped");
         says(master.text(SCHEDULER), "v1.34.3");

@@ -49,7 +49,7 @@ public final class Documents {
     }
 
     /** The flags of a command line by name. */
-    static Map<String, String> flags(List<String> words) {
+    public static Map<String, String> flags(List<String> words) {
         var named = new TreeMap<String, String>();
         for (int i = 0; i < words.size(); i++) {
             if (words.get(i).startsWith("-")) {

@@ -5,12 +5,15 @@ import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.step.AsksFurther;
+import io.kha.internal.step.HealthPart;
+import io.kha.internal.util.Matches;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.StatusPart;
 import io.kha.step.UnknownRead;
+import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,9 +21,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Makes the reads of all parts of a status at once, then lets each part add its values. A part that fails does not stop the others. */
 final class StatusReader {
+    private static final Pattern SERVER = Pattern.compile("server: \"?https://(\\S+:\\d+)");
     private static final String FROM_API = "nodes, apiservers and the control plane's leaders are unknown: ";
 
     private final Cluster cluster;
@@ -109,6 +115,9 @@ final class StatusReader {
                 status.unknown(FROM_API + silence);
             }
             failures.forEach(status::unknown);
+            if (hasNewEndpoint(facts)) {
+                status.instance(HealthPart.NEW_ENDPOINT, cluster.endpoint().address(), false);
+            }
             for (var each : placed) {
                 for (var host : each.hosts()) {
                     if (facts.silence(host) == null) {
@@ -117,6 +126,18 @@ final class StatusReader {
                 }
             }
         });
+    }
+
+    /** Whether the masters' kubeconfigs agree on another endpoint than the definition's. Other installers put the local apiserver there. */
+    boolean hasNewEndpoint(Facts facts) {
+        var servers = cluster.masters().stream()
+                .flatMap(master -> Stream.ofNullable(facts.find(master, Survey.ADMIN) instanceof FileState file ? file.secret() : null))
+                .flatMap(kubeconfig -> Matches.of(SERVER, kubeconfig.revealText()))
+                .distinct()
+                .toList();
+        return servers.size() == 1
+                && !servers.get(0).equalsIgnoreCase(cluster.endpoint().hostPort())
+                && !servers.get(0).matches("(localhost|127\\.0\\.0\\.1|\\[::1]):" + cluster.kubeadm().bindPort());
     }
 
     private static void add(StatusPart part, Host host, Fleet fleet, ClusterStatus.Builder status) {

@@ -97,7 +97,12 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                         .filter(NeedsControlPlane::is)
                         .collect(Collectors.toMap(Check::id, it -> it.hosts(cluster).contains(Fleet.API), Boolean::logicalAnd)));
         var shown = explained.stream().map(Symptom::finding).toList();
-        var verdict = Optional.of(Verdict.of(live, this::hasJoined, clean, shown));
+        // An endpoint that is not in use yet cannot fail.
+        boolean moves = status.hasNewEndpoint(facts);
+        var judged = clean.stream()
+                .map(it -> moves && it.finding().check().matches("endpoint/.*|api/endpoint") ? new Symptom(it.finding(), Symptom.Sign.DIFFERS) : it)
+                .toList();
+        var verdict = Optional.of(Verdict.of(live, this::hasJoined, judged, shown));
         return new Report(new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict), shown);
     }
 

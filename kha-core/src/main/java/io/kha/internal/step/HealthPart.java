@@ -9,6 +9,9 @@ public interface HealthPart extends StatusPart {
 
     String ENDPOINT = "endpoint";
 
+    /** Has an instance if the cluster does not use the definition's endpoint yet. */
+    String NEW_ENDPOINT = "new endpoint";
+
     static boolean is(StatusPart part) {
         return part instanceof HealthPart || part.findsLeaders();
     }

@@ -30,6 +30,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -157,10 +158,14 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
         return isOff(seen) || (ops.isEmpty() && health.isWell(seen)) ? List.of() : Lists.with(ops, health.await());
     }
 
-    private List<Op> ops(Seen seen, boolean known) {
-        if (Settled.get(seen, Read.text(DigestDropIn.path(program.unit()))).isEmpty()) {
-            return List.of(); // an earlier step of the plan starts the program
-        }
+    /** The texts that kha wrote last, as their digest on the host proves; none if the definition has changed them since. */
+    public Map<String, String> written(Seen seen) {
+        var path = Matches.of(SENT, seen.text(program.unitPath())).findFirst().orElse(ProgramsPlaced.path(program, cluster, inventory));
+        var service = wanted(path, seen, true);
+        return seen.text(DigestDropIn.path(program.unit())).contains(service.digest()) ? service.files() : Map.of();
+    }
+
+    private Service wanted(String path, Seen seen, boolean known) {
         var uses = uses(seen, (file, wanted) -> true);
         var found = NodeFlags.Found.NOTHING;
         if (program == UnitProgram.KUBELET) {
@@ -170,8 +175,15 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                     Optional.empty());
             uses.add(known ? found.cgroupDriver() : "");
         }
+        return service(path, found.heldAt(Pending.heldVersion(program, seen, cluster)), uses);
+    }
+
+    private List<Op> ops(Seen seen, boolean known) {
+        if (Settled.get(seen, Read.text(DigestDropIn.path(program.unit()))).isEmpty()) {
+            return List.of(); // an earlier step of the plan starts the program
+        }
         var path = ProgramsPlaced.path(program, seen, cluster, inventory);
-        var service = service(path, found.heldAt(Pending.heldVersion(program, seen, cluster)), uses);
+        var service = wanted(path, seen, known);
         var ops = new ArrayList<>(service.ops(seen, HardenedFiles.mode(cluster)));
         ops.replaceAll(op -> known ? op : withoutDriver(op));
         var restart = new Op.Unit(program.unit(), Op.Unit.Action.RESTART);

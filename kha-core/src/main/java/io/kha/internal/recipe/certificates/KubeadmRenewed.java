@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
@@ -63,8 +64,15 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         return Release.of(cluster).isMaintained() && cluster.binaries().isEmpty() ? cluster.masters() : List.of();
     }
 
+    private final Unrepaired unrepaired;
+
     public KubeadmRenewed() {
+        this(Unrepaired.NONE);
+    }
+
+    public KubeadmRenewed(Unrepaired unrepaired) {
         super(StepId.KUBEADM_RENEWED, "kubeadm's certificates do not expire soon");
+        this.unrepaired = unrepaired;
     }
 
     @Override
@@ -84,7 +92,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!Roles.isMaster(seen)) {
+        if (!Roles.isMaster(seen) || unrepaired.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
@@ -95,12 +103,18 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }
+        // A restart in turn would wait for the pod of a lost manifest.
+        boolean atOnce = !unrepaired.files(seen.host(), fleet).isEmpty();
         Op renew = new StaticPods(cluster)
-                .renew(seen.host(), running(seen, fleet), false)
+                .renew(seen.host(), running(seen, fleet), atOnce)
                 .detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
         Predicate<Host> expired = master ->
                 Expiry.passed(certificates(cluster), fleet.seen(master), fleet).isPresent();
-        return Decision.change(reason.get(), Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
+        var ops = new ArrayList<>(Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
+        cluster.masters().stream()
+                .filter(master -> unrepaired.stops(master, fleet))
+                .forEach(master -> ops.remove(Apiservers.awaitReady(master, cluster)));
+        return Decision.change(reason.get(), ops);
     }
 
     /** The release of a master's control plane. Its kubeadm is of that release or the next, which still has the same command. */

@@ -52,11 +52,18 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         return Expiry.passed(CLIENT.stream(), seen, fleet).isPresent();
     }
 
+    private final Unrepaired unrepaired;
+
     public KubeletExpired() {
+        this(Unrepaired.NONE);
+    }
+
+    public KubeletExpired(Unrepaired unrepaired) {
         super(
                 StepId.KUBELET_EXPIRED,
                 "the kubelet's certificate has not expired",
                 Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read(), CURRENT)));
+        this.unrepaired = unrepaired;
     }
 
     @Override
@@ -64,7 +71,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         var reason = UNFINISHED.or(
                 seen,
                 Expiry.passed(CLIENT.stream(), seen, fleet).map(Expiry::reason).or(() -> damaged(seen)));
-        if (reason.isEmpty() || !Roles.isNode(seen)) {
+        if (reason.isEmpty() || !Roles.isNode(seen) || unrepaired.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
         var refusal = CaFiles.CLUSTER.silentOwner(fleet);

@@ -29,16 +29,23 @@ public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
     private static final String RENEWED =
             "was=$(\"$@\") || exit; for turn in 1 2 3 4 5 6; do sleep 2; now=$(\"$@\") || exit; [ \"$was\" = \"$now\" ] || exit 0; done; exit 1";
 
+    private final Unrepaired unrepaired;
+
     public NodeBack() {
+        this(Unrepaired.NONE);
+    }
+
+    public NodeBack(Unrepaired unrepaired) {
         super(
                 StepId.KUBELET_REPORTS,
                 "the node works again",
                 Lists.with(Roles.reads(), AWAITED.read()));
+        this.unrepaired = unrepaired;
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!seen.get(AWAITED.read()).exists() || !Roles.isNode(seen)) {
+        if (!seen.get(AWAITED.read()).exists() || !Roles.isNode(seen) || unrepaired.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
         var host = seen.host();

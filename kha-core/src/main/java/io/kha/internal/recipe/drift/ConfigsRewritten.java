@@ -41,7 +41,8 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = Lists.<Read<?>>with(Roles.reads(), NodeFilesWhole.FILES, new Read.Unit(Names.KUBELET), Read.text(NodeFile.CONFIG));
+        var forReview = new KubeletOverrides().reads(scope);
+        var reads = Lists.<Read<?>>with(Lists.concat(Roles.reads(), forReview), NodeFilesWhole.FILES, new Read.Unit(Names.KUBELET), Read.text(NodeFile.CONFIG));
         return scope.cluster().runtime().engine() == Engine.CONTAINERD
                 ? Lists.with(reads, Read.text(TOML), Read.text(Notes.CONTAINERD), RuntimeCheck.CONTAINERD, Read.file(PODS), Read.file(PODS + ".slice"))
                 : reads;

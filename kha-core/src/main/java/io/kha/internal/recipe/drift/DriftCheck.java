@@ -1,6 +1,8 @@
 package io.kha.internal.recipe.drift;
 
+import io.kha.Cluster;
 import io.kha.Finding;
+import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
@@ -11,19 +13,30 @@ import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reports the files of nodes that are missing, edited by hand, or not in force. */
 public final class DriftCheck extends NamedCheck {
-    private static final List<Comparison> COMPARISONS = List.of(new LostFiles(), new RuntimeConfig(), new Credentials(), new RunningFlags(), new OwnFiles(), new EditsByHand());
+    private static final List<Comparison> COMPARISONS = List.of(new LostFiles(), new RuntimeConfig(), new Credentials(), new RunningFlags(), new OwnFiles(), new EditsByHand(), new KubeletOverrides());
 
     public DriftCheck() {
-        super("node/drift", Where::nodes);
+        super("node/drift", DriftCheck::checked);
+    }
+
+    static List<Host> checked(Cluster cluster) {
+        return Stream.concat(Where.nodes(cluster).stream(), cluster.etcdMembers().stream().filter(host -> OwnFiles.hasEtcdUnit(host, cluster)))
+                .distinct()
+                .toList();
+    }
+
+    private static List<Comparison> comparisons(Host host, Cluster cluster) {
+        return Where.isNode(cluster, host) ? COMPARISONS : List.of(new OwnFiles());
     }
 
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
-        COMPARISONS.forEach(comparison -> reads.addAll(comparison.reads(scope)));
+        comparisons(scope.host(), scope.cluster()).forEach(comparison -> reads.addAll(comparison.reads(scope)));
         return reads;
     }
 
@@ -32,8 +45,8 @@ public final class DriftCheck extends NamedCheck {
         var found = new ArrayList<Symptom>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
             var seen = fleet.seen(host);
-            if (Roles.isNode(seen) || ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
-                COMPARISONS.forEach(each -> each.drift(seen, fleet).forEach(drift -> found.add(symptom(host.name(), drift))));
+            if (!Where.isNode(fleet.cluster(), host) || Roles.isNode(seen) || ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
+                comparisons(host, fleet.cluster()).forEach(each -> each.drift(seen, fleet).forEach(drift -> found.add(symptom(host.name(), drift))));
             }
         }
         return Symptom.findings(found);

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.Patches;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import java.util.ArrayList;
@@ -24,12 +25,12 @@ public final class DriftReview {
     private static List<Problem> each(Reviewer.Draft plan, BiFunction<Seen, List<Op>, Stream<Problem>> problems) {
         var steps = plan.steps().stream().collect(Collectors.groupingBy(PlannedStep::host));
         var all = new ArrayList<Problem>();
-        for (var node : plan.fleet().answering(Where.nodes(plan.fleet().cluster()))) {
+        for (var node : plan.fleet().answering(DriftCheck.checked(plan.fleet().cluster()))) {
             var seen = plan.fleet().seen(node);
             var ops = steps.getOrDefault(node.name(), List.of()).stream()
                     .flatMap(step -> plan.ops().apply(step).stream())
                     .toList();
-            if (!steps.isEmpty() && Known.orElse(() -> Roles.isNode(seen), false)) {
+            if (!steps.isEmpty() && Known.orElse(() -> !Where.isNode(plan.fleet().cluster(), node) || Roles.isNode(seen), false)) {
                 all.addAll(Known.orElse(() -> problems.apply(seen, ops).toList(), List.<Problem>of()));
             }
         }
@@ -61,8 +62,16 @@ public final class DriftReview {
                             .filter(it -> written.contains(it.path()) && !seen.text(it.path()).isEmpty())
                             .map(it -> Problem.warning(host, it.sentence() + ", and this plan overwrites it",
                                     "if you need what the diff removes, put it into the definition or a drop-in of your own first")),
-                    Stream.concat(new Credentials().drift(seen, plan.fleet()).stream(), Patches.TARGETS.stream().flatMap(pod -> RunningFlags.unreadable(pod, seen).stream()))
+                    Known.orElse(() -> lasting(seen, plan.fleet()), List.<Drift>of()).stream()
                             .map(it -> Problem.warning(host, it.sentence(), it.remedy())));
         });
+    }
+
+    /** The drift that no plan repairs. */
+    private static List<Drift> lasting(Seen seen, Fleet fleet) {
+        return Lists.concat(
+                new Credentials().drift(seen, fleet),
+                Patches.TARGETS.stream().flatMap(pod -> RunningFlags.unreadable(pod, seen).stream()).toList(),
+                Known.orElse(() -> new KubeletOverrides().drift(seen, fleet), List.<Drift>of()));
     }
 }

@@ -6,11 +6,13 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.certificates.Unrepaired;
 import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -26,7 +28,23 @@ public final class FilesFirst {
     /** These decide by the nodes as they are before the plan, or do not wait for their repair. */
     private static final List<StepId> LATER = List.of(StepId.STACKED_FLAGS, StepId.SETTINGS_KUBELET_CERTIFICATE);
 
+    public static final Unrepaired LOST = (host, fleet) ->
+            Known.orElse(() -> lost(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()), List.<String>of());
+
     private FilesFirst() {}
+
+    /** A renewal goes around such nodes, as long as most masters can serve. */
+    public static List<Problem> ofRenewal(Reviewer.Draft plan) {
+        var fleet = plan.fleet();
+        var masters = fleet.cluster().masters();
+        var stopped = fleet.answering(Where.nodes(fleet.cluster())).stream().filter(host -> LOST.stops(host, fleet)).toList();
+        boolean serves = 2 * stopped.stream().filter(masters::contains).count() < masters.size();
+        return stopped.stream()
+                .map(host -> new Problem(serves ? Problem.Severity.WARNING : Problem.Severity.ERROR, host.name(),
+                        host.name() + " lacks " + Lists.few(LOST.files(host, fleet)) + ", so its renewal cannot be completed",
+                        "apply " + Remedy.NEW_PLAN.in(fleet) + ", which writes lost files and renews certificates, even expired ones"))
+                .toList();
+    }
 
     public static List<Problem> review(Reviewer.Draft plan) {
         var fleet = plan.fleet();
@@ -37,7 +55,7 @@ public final class FilesFirst {
             return problems;
         }
         for (var host : fleet.answering(Where.nodes(fleet.cluster()))) {
-            var lost = Known.orElse(() -> lost(fleet.seen(host), fleet.cluster()), List.<String>of());
+            var lost = LOST.files(host, fleet);
             if (lost.isEmpty()) {
                 continue;
             }

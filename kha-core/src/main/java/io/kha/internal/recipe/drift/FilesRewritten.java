@@ -134,6 +134,19 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                         .isPresent());
     }
 
+    /** Whether somebody has turned encryption on by hand, in manifests that are all lost. */
+    private static boolean onlyEtcdShowsEncryption(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var inForce = SettingNotes.inForce(SettingGroup.APISERVER, seen, fleet)
+                .orElseGet(() -> SettingNotes.wanted(SettingGroup.APISERVER, seen.host(), fleet));
+        var search = new Read.Command(
+                List.of("grep", "-raqE", "k8s:enc:(aescbc|aesgcm|secretbox|kms):v[12]:", EtcdFolder.path(cluster) + "/snap"),
+                Duration.ofMinutes(2), true);
+        return inForce.stream().noneMatch(line -> line.contains(EncryptionConfig.FLAG))
+                && masters(fleet).allMatch(it -> StaticPod.of(it, "kube-apiserver").flags().isEmpty())
+                && fleet.answering(cluster.etcdMembers()).stream().anyMatch(it -> fleet.seen(it).get(search).ok());
+    }
+
     private static Stream<Seen> masters(Fleet fleet) {
         return Apiservers.existing(fleet).stream().map(fleet::seen);
     }
@@ -148,7 +161,14 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         var copy = "copy the file from another master, put this host's name and address into it, and plan again";
         BiFunction<String, String, Optional<Decision>> refused =
                 (why, remedy) -> Optional.of(Decision.refused(host, file.path() + " is missing, and " + why, remedy));
-        if (!restoring && hasPendingSettings(file, seen, fleet)) {
+        if (file.path().equals(Apiservers.MANIFEST.path()) && onlyEtcdShowsEncryption(seen, fleet)) {
+            // The flag is new to the definition, but not to the cluster, so it is no pending setting.
+            if (!cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(EncryptionConfig.FLAG)) {
+                return refused.apply("a new one could not read Secrets: etcd's database has encrypted values",
+                        "add --" + EncryptionConfig.FLAG + " with the file that the apiserver used, and its volume, to the definition;"
+                                + " or put a copy of the manifest back");
+            }
+        } else if (!restoring && hasPendingSettings(file, seen, fleet)) {
             return refused.apply("the definition changes its settings", "first apply the definition without that change");
         }
         if (file.kind() == NodeFile.Kind.MANIFEST

@@ -93,8 +93,8 @@ final class LostFiles implements Comparison {
         var all = new ArrayList<Drift>();
         if (NodeFile.areKnown(fleet.cluster())) {
             for (var file : on(seen, fleet.cluster())) {
-                // Only kubeadm reads the instance's configuration.
-                var kind = file.path().equals(StaticPods.INSTANCE_CONFIG) ? Drift.Kind.EDITED : Drift.Kind.BROKEN;
+                // Only kubeadm reads these.
+                var kind = file.path().equals(StaticPods.INSTANCE_CONFIG) || file.name().equals("etcd-healthcheck-client") ? Drift.Kind.EDITED : Drift.Kind.BROKEN;
                 var remedy = file.kind() == NodeFile.Kind.SHARED
                         ? "apply a plan, which copies it from another master; if none has it, take it from a backup"
                         : APPLY;

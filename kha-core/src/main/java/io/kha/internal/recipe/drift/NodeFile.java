@@ -48,8 +48,9 @@ record NodeFile(String path, Kind kind, String name) {
             boolean stacked = cluster.etcd().isStacked();
             pairs(all, Kind.SHARED, "ca front-proxy-ca" + (stacked ? " etcd/ca" : ""));
             all.add(new NodeFile(PkiFiles.TOKEN_KEY, Kind.SHARED, "sa"));
+            all.add(new NodeFile(PkiFiles.TOKEN_PUBLIC_KEY, Kind.SHARED, "sa"));
             pairs(all, Kind.CERTIFICATE, "apiserver apiserver-kubelet-client front-proxy-client"
-                    + (stacked ? " apiserver-etcd-client etcd/server etcd/peer" : ""));
+                    + (stacked ? " apiserver-etcd-client etcd/server etcd/peer etcd/healthcheck-client" : ""));
             for (var name : List.of("admin", "controller-manager", "scheduler")) {
                 all.add(new NodeFile("/etc/kubernetes/" + name + ".conf", Kind.KUBECONFIG, name));
             }

@@ -6,17 +6,21 @@ import io.kha.internal.adoption.Documents;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.binaries.HostUnit;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.endpoint.NginxRuns;
 import io.kha.internal.recipe.endpoint.ProxyCheck;
 import io.kha.internal.recipe.endpoint.ReadyApiserversListed;
 import io.kha.internal.recipe.etcd.EtcdGuarded;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.network.BridgeNetwork;
 import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.runtime.ImageMirrors;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.render.UnitFiles;
@@ -41,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds edits of the files that kha renders, by asking their steps what they would write. */
@@ -60,13 +65,15 @@ final class OwnFiles implements Comparison {
     /** The sections of a definition on which none of these files depends. */
     private static final Set<String> UNRELATED = Set.of("kubernetes", "kubeadm", "maintenance", "addons", "downloads");
 
+    private static final Pattern ETCD_UNIT = Pattern.compile("(?s)KHA_CONFIG=(\\w+).*?\nExecStart=(\\S+)");
+
     private static Stream<Step> writers(Host host, Cluster cluster) {
         return WRITERS.stream().filter(it -> it.where().apply(cluster).contains(host)).map(Placement::step);
     }
 
     /** The steps of these units need the binaries, which a check does not have. */
-    private static Map<String, String> units(Cluster cluster) {
-        return NodeFile.areKnown(cluster) && KubernetesFiles.sent(cluster)
+    private static Map<String, String> units(Host host, Cluster cluster) {
+        return Where.isNode(cluster, host) && NodeFile.areKnown(cluster) && KubernetesFiles.sent(cluster)
                 ? Map.of(KubernetesFiles.UNIT, KubeletUnit.unit(), UnitFiles.KUBEADM_DROP_IN, KubeletUnit.dropIn())
                 : Map.of();
     }
@@ -75,7 +82,11 @@ final class OwnFiles implements Comparison {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(scope.cluster().masters().contains(scope.host()) ? History.READS : List.of());
         writers(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
-        units(scope.cluster()).keySet().stream().sorted().forEach(path -> reads.add(Read.text(path)));
+        units(scope.host(), scope.cluster()).keySet().stream().sorted().forEach(path -> reads.add(Read.text(path)));
+        reads.addAll(HostUnit.reads(HostUnit.programs(scope.host(), scope.cluster()), scope));
+        if (hasEtcdUnit(scope.host(), scope.cluster())) {
+            reads.addAll(EtcdMember.of(scope).reads());
+        }
         return reads;
     }
 
@@ -95,7 +106,7 @@ final class OwnFiles implements Comparison {
 
     @Override
     public List<Drift> drift(Seen seen, Fleet fleet) {
-        var wanted = new TreeMap<>(units(fleet.cluster()));
+        var wanted = new TreeMap<>(units(seen.host(), fleet.cluster()));
         if (ContainerdNeed.hosts(fleet.cluster()).contains(seen.host())) {
             wanted.putAll(Known.orElse(() -> ContainerdPlaced.unitFiles(seen, fleet.cluster()), Map.of()));
         }
@@ -109,6 +120,8 @@ final class OwnFiles implements Comparison {
             }
         });
         wanted.keySet().removeIf(path -> path.startsWith("/var/") || path.equals(ReadyApiservers.LIST));
+        wanted.putAll(Known.orElse(() -> ofBinaries(seen, fleet), Map.of()));
+        wanted.putAll(Known.orElse(() -> ofEtcd(seen, fleet), Map.of()));
         var all = new ArrayList<Drift>();
         wanted.forEach((path, text) -> Known.orEmpty(() -> difference(seen.text(path), text))
                 .ifPresent(what -> applied(seen, fleet).ifPresent(last -> all.add(new Drift(path, Drift.Kind.EDITED,
@@ -116,6 +129,32 @@ final class OwnFiles implements Comparison {
                         (path.contains("/systemd/") && !seen.text(path).isEmpty() ? "keep settings of your own in a drop-in with another name, and " : "")
                                 + LostFiles.APPLY)))));
         return all;
+    }
+
+    private static Map<String, String> ofBinaries(Seen seen, Fleet fleet) {
+        var files = new HashMap<String, String>();
+        HostUnit.of(HostUnit.programs(seen.host(), fleet.cluster()), seen.host(), fleet).forEach(unit -> files.putAll(unit.written(seen)));
+        return files;
+    }
+
+    static boolean hasEtcdUnit(Host host, Cluster cluster) {
+        return cluster.etcdMembers().contains(host) && !cluster.etcd().isStacked() && !cluster.etcd().containers(cluster.runtime());
+    }
+
+    /** The binary and its digest are taken from the unit. Earlier releases wrote the flags in another order. */
+    private static Map<String, String> ofEtcd(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var unit = ETCD_UNIT.matcher(hasEtcdUnit(seen.host(), cluster) ? seen.text(EtcdUnit.PATH) : "");
+        if (!unit.find()) {
+            return Map.of();
+        }
+        var sorted = EtcdArguments.of(cluster, seen.host(), cluster.etcdMembers(), EtcdMember.of(seen.host(), fleet).added(seen));
+        Function<EtcdArguments, Map<String, String>> files = flags -> EtcdUnit.files(cluster, flags, unit.group(2), unit.group(1));
+        return sorted.unsorted(cluster).stream()
+                .map(files)
+                .filter(texts -> texts.keySet().stream().allMatch(path -> seen.text(path).equals(texts.get(path))))
+                .findFirst()
+                .orElseGet(() -> files.apply(sorted));
     }
 
     private static Optional<String> difference(String has, String wanted) {

@@ -71,7 +71,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         }
         var findings = new ArrayList<Finding>();
         var dataless = new ArrayList<Finding>();
-        var leaving = new HashSet<Finding>();
+        var surplus = new HashSet<Finding>();
         boolean otherData = false;
         Set<String> leaders = new HashSet<>();
         int healthy = 0;
@@ -95,9 +95,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                         host.name(),
                         "etcd has members that are not in the definition but count for the quorum: " + unknown.values(),
                         member.membership(seen).wayOut(fleet.cluster(), EtcdInstructions.strangers(fleet.cluster()))));
-                if (member.membership(seen).forgotten(fleet.cluster()).isEmpty()) {
-                    leaving.add(findings.get(findings.size() - 1));
-                }
+                surplus.add(findings.get(findings.size() - 1));
             }
             var health = seen.get(member.healthRead());
             var status = EtcdStatus.of(seen.get(member.statusRead()));
@@ -132,7 +130,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         findings.addAll(alarms.findings(ID));
         var symptoms = new ArrayList<Symptom>();
         findings.forEach(it -> symptoms.add(ranked(it, unhealthy.containsKey(it.host()), fleet)));
-        symptoms.replaceAll(it -> leaving.contains(it.finding()) ? new Symptom(it.finding(), Sign.DIFFERS) : it);
+        symptoms.replaceAll(it -> surplus.contains(it.finding()) ? new Symptom(it.finding(), Sign.DIFFERS) : it);
         if (healthy > 0 || !otherData) {
             var members = fleet.cluster().etcdMembers();
             var silent = Repairs.away(members, fleet);
@@ -140,7 +138,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
             var host = healthy > 0 && !silent.isEmpty() && healthy + silent.size() == members.size()
                     ? silent.get(0).name()
                     : "";
-            var pending = !leaving.isEmpty() || awaitsMembers(fleet) ? Sign.DIFFERS : Sign.NONE;
+            var pending = !surplus.isEmpty() || awaitsMembers(fleet) ? Sign.DIFFERS : Sign.NONE;
             var sign = healthy == 0 ? Sign.NO_QUORUM : pending;
             var lost = healthy == 0 && !(unhealthy.isEmpty() && dataless.isEmpty());
             margin(healthy, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))

@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.Problem;
+import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
@@ -11,6 +13,8 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.Extras;
 import io.kha.internal.render.HostFileReaders;
+import io.kha.internal.render.UnitFiles;
+import io.kha.internal.render.UnitProgram;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -56,8 +60,26 @@ public final class FlagFiles {
 
     /** An error for each such file, except those that are {@code coming}. */
     public static List<Problem> missing(Seen seen, Cluster cluster, Predicate<String> coming) {
+        return missing(named(seen.host(), cluster), seen, cluster, coming);
+    }
+
+    /** Those of the errors whose flag the host has already. */
+    static List<Problem> missingInUse(Seen seen, Cluster cluster) {
+        var used = named(seen.host(), cluster).stream()
+                .filter(file -> Known.orElse(() -> seen.text(flagFile(file, cluster)).contains(file.path()), true));
+        return missing(used.toList(), seen, cluster, path -> false);
+    }
+
+    private static String flagFile(Named file, Cluster cluster) {
+        if (cluster.binaries().isPresent()) {
+            return UnitFiles.flagFile(UnitProgram.valueOf(file.component().name()), cluster);
+        }
+        return (file.component() == Component.KUBELET ? NodeFiles.FLAGS : Apiservers.manifest(file.program())).path();
+    }
+
+    private static List<Problem> missing(List<Named> files, Seen seen, Cluster cluster, Predicate<String> coming) {
         var problems = new ArrayList<Problem>();
-        for (var file : named(seen.host(), cluster)) {
+        for (var file : files) {
             var path = file.onHost().orElse(null);
             if (path == null && !runsWith(file, seen)) {
                 problems.add(Problem.error(

@@ -33,9 +33,6 @@ public final class HostFitCheck extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         var hosts = fleet.answering(fleet.cluster().hosts());
-        var files = hosts.stream()
-                .flatMap(host -> FlagFiles.missing(fleet.seen(host), fleet.cluster(), path -> false).stream())
-                .map(problem -> error(problem.where(), problem.what(), problem.remedy()));
         var found = new ArrayList<Symptom>();
         for (var host : hosts) {
             var seen = fleet.seen(host);
@@ -44,7 +41,13 @@ public final class HostFitCheck extends NamedCheck {
             HostMachine.finding(seen, fleet).ifPresent(machine -> found.add(symptom(machine, REFUSED)));
             DiskSpace.ofPrograms(seen, fleet.cluster()).forEach(disk -> found.add(full(disk, "")));
         }
-        files.forEach(file -> found.add(new Symptom(file).root(Rank.SETTING)));
+        for (var host : hosts) {
+            var used = FlagFiles.missingInUse(fleet.seen(host), fleet.cluster());
+            for (var file : FlagFiles.missing(fleet.seen(host), fleet.cluster(), path -> false)) {
+                var finding = error(file.where(), file.what(), file.remedy());
+                found.add(used.contains(file) ? new Symptom(finding).root(Rank.SETTING) : new Symptom(finding, Symptom.Sign.DIFFERS));
+            }
+        }
         return Symptom.findings(found);
     }
 

@@ -14,6 +14,7 @@ import io.kha.internal.recipe.binaries.UnitHealth;
 import io.kha.internal.recipe.certificates.NodeBack;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.ServingCertificate;
+import io.kha.internal.recipe.drift.FilesFirst;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
@@ -67,7 +68,7 @@ public final class RenewalRead extends NamedStep implements BatchedStep, Disrupt
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var marker = (fleet.cluster().binaries().isPresent() ? UNITS : ServingCertificate.UNREAD).read();
-        if (!seen.get(marker).exists() || !Roles.isNode(seen)) {
+        if (!seen.get(marker).exists() || !Roles.isNode(seen) || FilesFirst.LOST.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
         var ops = fleet.cluster().binaries().isPresent()

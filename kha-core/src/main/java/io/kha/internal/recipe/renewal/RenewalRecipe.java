@@ -10,6 +10,7 @@ import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.certificates.KubectlUsers;
 import io.kha.internal.recipe.certificates.KubeletExpired;
 import io.kha.internal.recipe.certificates.NodeBack;
+import io.kha.internal.recipe.drift.FilesFirst;
 import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.render.UnitProgram;
@@ -39,9 +40,9 @@ public final class RenewalRecipe {
                 Placement.on(nodes, new NodeFilesWhole()),
                 Order.oneAtATime(hosts, new LeavesRenewed()),
                 Placement.on(Where.kubeadm(masters), new KubeadmExpired()),
-                Placement.on(Where.kubeadm(nodes), new KubeletExpired()),
-                Placement.on(Where.kubeadm(nodes), new NodeBack()),
-                Order.oneAtATime(Where.kubeadm(masters), new KubeadmRenewed()),
+                Placement.on(Where.kubeadm(nodes), new KubeletExpired(FilesFirst.LOST)),
+                Placement.on(Where.kubeadm(nodes), new NodeBack(FilesFirst.LOST)),
+                Order.oneAtATime(Where.kubeadm(masters), new KubeadmRenewed(FilesFirst.LOST)),
                 Order.oneAtATime(Where.when(units, masters), RenewalRead.CONTROL_PLANE),
                 Order.oneAtATime(nodes, RenewalRead.NODE),
                 Placement.on(masters, KubectlUsers.renewing()));

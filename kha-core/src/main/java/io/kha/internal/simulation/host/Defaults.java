@@ -7,6 +7,7 @@ import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState.Kind;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -117,6 +118,10 @@ public final class Defaults {
 
     /** Prints the lines with a text in all XML files of a folder. */
     private static CommandAnswer grep(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.get(1).equals("-raqE")) {
+            var matches = Pattern.compile(argv.get(2)).asPredicate();
+            return Program.failed(host.below(argv.get(3)).stream().map(host::text).anyMatch(matches) ? 0 : 1, "");
+        }
         if (argv.contains("--include=accept_ra")) {
             return Program.ok("/proc/sys/net/ipv6/conf/" + FleetParts.of(host).networkInterface + "/accept_ra:1\n");
         }

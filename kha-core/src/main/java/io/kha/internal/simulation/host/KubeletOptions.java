@@ -44,6 +44,15 @@ public record KubeletOptions(List<String> words) {
         return Flags.value(words, "--config-dir");
     }
 
+    /** What kha's {@code kubelet-process} prints. */
+    public String described(SimulatedHost host) {
+        return list("--config-dir")
+                .flatMap(folder -> host.below(folder).stream())
+                .filter(path -> path.endsWith(".conf"))
+                .map(path -> "\f" + path + "\n" + host.text(path) + "\n")
+                .collect(Collectors.joining("", String.join("\t", words) + "\n", ""));
+    }
+
     /** Gives a new node the labels and taints of the flags. */
     public ObjectNode registered(ObjectNode node) {
         list("--node-labels").map(label -> label.split("=", 2)).forEach(label -> node.withObject("/metadata/labels")

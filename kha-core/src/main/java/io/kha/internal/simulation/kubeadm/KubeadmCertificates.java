@@ -69,7 +69,7 @@ public record KubeadmCertificates(SimulatedHost host) {
 
     /** Creates the certificates and keys for a stacked etcd anew. */
     public void etcd() {
-        List.of("etcd/server", "etcd/peer", "apiserver-etcd-client")
+        List.of("etcd/server", "etcd/peer", "etcd/healthcheck-client", "apiserver-etcd-client")
                 .forEach(name -> write(name, Trust.issue(host, ClientCertificates.client(host.name(), ""), "etcd/ca")));
     }
 

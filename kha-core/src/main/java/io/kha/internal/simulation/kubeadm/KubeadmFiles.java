@@ -40,7 +40,7 @@ public record KubeadmFiles(SimulatedHost host) {
     public String survey() {
         return all().map(path -> !isLink(path) && Files.isTorn(host.text(path))
                         ? "damaged " + path + "\n"
-                        : path.replace(COPY, "").matches(KUBEADMS + "|.*/kubelet-client-current\\.pem")
+                        : path.replace(COPY, "").matches(KUBEADMS + "|.*/pki/sa\\.pub|.*/kubelet-client-current\\.pem")
                                 ? "whole " + path + "\n"
                                 : "")
                 .collect(Collectors.joining("", "", copies()));

@@ -222,6 +222,9 @@ public final class ClusterPrograms {
         if (argv.indexOf("kubeconfig-fields") == 3) {
             return Program.ok(new KubeadmFiles(host).kubeconfigFields(argv.get(4)));
         }
+        if (argv.indexOf("kubelet-process") == 3) {
+            return Program.ok(HostParts.of(host).kubeletOptions.described(host));
+        }
         if (argv.indexOf("pod-processes") == 3) {
             return Program.ok(HostParts.of(host).pods.commandLines(host));
         }

@@ -1,0 +1,87 @@
+package io.kha.internal.recipe.drift;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.render.PoolKubelet;
+import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Finds the definition's fields that the running kubelet takes from a flag or from a file of its {@code --config-dir} instead. */
+final class KubeletOverrides implements Comparison {
+    /** Prints the command line with a tab after each word, and then each of those files after a form feed and its path. */
+    private static final Read.Command PROCESS = Read.passing("bash", "-c", """
+            LC_ALL=C; shopt -s globstar nullglob
+            pid=$(systemctl show -p MainPID kubelet) && line=$(tr '\\0\\n' '\\t ' <"/proc/${pid#*=}/cmdline") || exit 0
+            echo "$line"
+            [[ $line =~ .*--config-dir[=[:space:]](/[^[:space:]]+) ]] || exit 0
+            for file in "${BASH_REMATCH[1]}"/**/*.conf; do printf '\\f%s\\n%s\\n' "$file" "$(<"$file")"; done
+            """, "kubelet-process");
+
+    private static Map<String, Object> fields(Host host, Cluster cluster) {
+        return EditsByHand.areCompared(host, cluster) ? cluster.node(host).kubelet() : Map.of();
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return fields(scope.host(), scope.cluster()).isEmpty() ? List.of() : List.of(PROCESS, NodeFiles.FLAGS);
+    }
+
+    @Override
+    public List<Drift> drift(Seen seen, Fleet fleet) {
+        JsonNode fields = JsonTrees.JSON.valueToTree(fields(seen.host(), fleet.cluster()));
+        if (fields.isEmpty()) {
+            return List.of();
+        }
+        var parts = List.of(seen.get(PROCESS).out().split("\f", -1));
+        var defined = NodeFiles.fieldSettings(fields).values();
+        var overridden = new TreeMap<String, String>();
+        for (var part : parts.subList(1, parts.size())) {
+            var file = part.split("\n", 2);
+            NodeFiles.fieldSettings(Documents.first(file[1])).values().forEach((name, value) -> {
+                overridden.remove(name); // the last file wins
+                if (!file[0].startsWith(PoolKubelet.FOLDER) && !Baseline.same(defined.getOrDefault(name, value), value)) {
+                    overridden.put(name, file[0]);
+                }
+            });
+        }
+        var flags = Documents.flags(List.of(parts.get(0).strip().split("\t", -1)));
+        // Those in kubeadm's file are the definition's own, or count as edits of that file.
+        new NodeFiles(seen).flagSettings().values().forEach((flag, value) -> flags.remove(flag.substring(2), value));
+        flags.forEach((flag, value) -> fields.properties().stream()
+                .filter(field -> KubeletFields.isFlagOf(flag, field.getKey()) && !agrees(flag, value, field.getValue()))
+                .forEach(field -> overridden.put(field.getKey(), "the running kubelet's flag --" + flag)));
+        return overridden.entrySet().stream()
+                .map(it -> new Drift(NodeFile.CONFIG, Drift.Kind.NOT_IN_FORCE,
+                        "cannot put the definition's " + it.getKey() + " in force: " + it.getValue() + " overrides it",
+                        "remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)"))
+                .toList();
+    }
+
+    /** A flag replaces a whole field, but feature gates are merged. */
+    private static boolean agrees(String flag, String value, JsonNode field) {
+        if (field.isValueNode()) {
+            return Baseline.same(field.asText(), value);
+        }
+        var items = List.of(value.split(",", -1));
+        if (field.isArray()) {
+            return Lists.stream(field).allMatch(item -> item.isObject() || items.contains(item.asText()));
+        }
+        return field.properties().stream().allMatch(entry -> items.stream()
+                .map(item -> item.split("[=<]", 2))
+                .filter(pair -> pair.length == 2 && pair[0].equals(entry.getKey()))
+                .findFirst()
+                .map(pair -> Baseline.same(pair[1], entry.getValue().asText()))
+                .orElse(flag.equals("feature-gates")));
+    }
+}
