@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
@@ -87,6 +88,9 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         StackedEtcd.certificates(scope.cluster()).forEach(reads::add);
         reads.add(UNFINISHED.read());
         reads.addAll(Pending.MANIFESTS);
+        if (!unrepaired.equals(Unrepaired.NONE)) {
+            reads.add(NodeFilesWhole.FILES);
+        }
         return reads;
     }
 

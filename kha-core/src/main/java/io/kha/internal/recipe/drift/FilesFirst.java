@@ -29,7 +29,7 @@ public final class FilesFirst {
     private static final List<StepId> LATER = List.of(StepId.STACKED_FLAGS, StepId.SETTINGS_KUBELET_CERTIFICATE);
 
     public static final Unrepaired LOST = (host, fleet) ->
-            Known.orElse(() -> lost(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()), List.<String>of());
+            Known.asked(() -> lost(PlannedFleet.advisory(fleet).seen(host), fleet.cluster())).orElse(List.of());
 
     private FilesFirst() {}
 
@@ -84,8 +84,8 @@ public final class FilesFirst {
                 .filter(file -> file.kind() == NodeFile.Kind.MANIFEST || file.path().equals(NodeFile.CONFIG))
                 .map(NodeFile::path)
                 .toList();
-        var whole = LostFiles.listed(seen, "whole");
-        if (paths.isEmpty() || !whole.contains(NodeFile.CLIENT)) {
+        var whole = paths.isEmpty() ? List.<String>of() : LostFiles.listed(seen, "whole");
+        if (!whole.contains(NodeFile.CLIENT)) {
             return List.of();
         }
         return Lists.with(paths, Roles.KUBELET.path()).stream()
