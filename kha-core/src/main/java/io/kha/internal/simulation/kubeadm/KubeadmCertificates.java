@@ -90,7 +90,7 @@ public record KubeadmCertificates(SimulatedHost host) {
     public static CommandAnswer renew(SimulatedHost host, List<String> argv) {
         var name = argv.get(argv.indexOf("renew") + 1);
         var own = new KubeadmCertificates(host);
-        if (name.equals("all") && host.file(StaticPods.FOLDER + "/etcd.yaml").exists() || host.file(Trust.PKI + "etcd/healthcheck-client.crt").exists()) {
+        if (name.equals("all") && (host.file(StaticPods.FOLDER + "/etcd.yaml").exists() || host.file(Trust.PKI + "etcd/healthcheck-client.crt").exists())) {
             own.etcd();
         }
         var said = new StringBuilder();
