@@ -37,7 +37,18 @@ public final class Chart extends Addon {
 
         List<Object> all() {
             return List.of(
-                    name, source, namespace, values, secretValues, timeout, takeOver, login, ca, plainHttp, podSecurity, waits);
+                    name,
+                    source,
+                    namespace,
+                    values,
+                    secretValues,
+                    timeout,
+                    takeOver,
+                    login,
+                    ca,
+                    plainHttp,
+                    podSecurity,
+                    waits);
         }
     }
 

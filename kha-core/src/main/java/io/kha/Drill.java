@@ -63,8 +63,8 @@ public final class Drill {
         var drill = new Drill(Objects.requireNonNull(cluster, "cluster"), options);
         for (var part : drill.parts) {
             if (!possible(part, cluster)) {
-                throw new IllegalArgumentException(cluster.name() + " cannot have a drill of the part " + part + ": "
-                        + obstacle(part, cluster));
+                throw new IllegalArgumentException(
+                        cluster.name() + " cannot have a drill of the part " + part + ": " + obstacle(part, cluster));
             }
         }
         if (drill.parts.contains(HOST) && drill.power == null) {
@@ -84,13 +84,15 @@ public final class Drill {
         if (part.equals(ETCD)) {
             return cluster.etcd().existing().isPresent()
                     ? "kha does not run an existing etcd"
-                    : "etcd has " + Plan.counted(cluster.etcdMembers().size(), "member") + ", and would lose its quorum";
+                    : "etcd has " + Plan.counted(cluster.etcdMembers().size(), "member")
+                            + ", and would lose its quorum";
         }
         return exists(part, cluster) ? "no second host could take over" : "the cluster has no VIP";
     }
 
     private static boolean exists(String part, Cluster cluster) {
-        return cluster.endpoint().vip().isPresent() || !List.of(LOAD_BALANCER, KEEPALIVED).contains(part);
+        return cluster.endpoint().vip().isPresent()
+                || !List.of(LOAD_BALANCER, KEEPALIVED).contains(part);
     }
 
     private static boolean possible(String part, Cluster cluster) {

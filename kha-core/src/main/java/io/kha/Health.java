@@ -70,7 +70,9 @@ public final class Health {
     public String toString() {
         int count = failuresTolerated.orElse(-1);
         var risk = "can take "
-                + (count < 0 ? "an unknown number of failures" : count == 0 ? "no failure" : Plan.counted(count, "failure"));
+                + (count < 0
+                        ? "an unknown number of failures"
+                        : count == 0 ? "no failure" : Plan.counted(count, "failure"));
         var fact =
                 switch (state) {
                     case DOWN -> "API DOWN";

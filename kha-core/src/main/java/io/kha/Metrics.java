@@ -189,7 +189,11 @@ public final class Metrics {
             if (health.state() != Health.State.UNKNOWN) {
                 add(MetricFamily.DOWN, health.state() == Health.State.DOWN);
                 add(MetricFamily.DEGRADED, health.state() == Health.State.DEGRADED);
-                add(MetricFamily.DIFFERS, health.differs() || plan.filter(it -> it.errors().isEmpty() && it.changes() > 0).isPresent());
+                add(
+                        MetricFamily.DIFFERS,
+                        health.differs()
+                                || plan.filter(it -> it.errors().isEmpty() && it.changes() > 0)
+                                        .isPresent());
             }
             health.failuresTolerated().ifPresent(it -> add(MetricFamily.FAILURES_TOLERATED, it));
         }

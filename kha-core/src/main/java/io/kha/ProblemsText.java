@@ -27,7 +27,10 @@ final class ProblemsText {
         if (plan.problems().stream().noneMatch(ProblemsText::isCause)) {
             return plan.highlights();
         }
-        var open = plan.steps().stream().filter(PlannedStep::open).map(PlannedStep::id).toList();
+        var open = plan.steps().stream()
+                .filter(PlannedStep::open)
+                .map(PlannedStep::id)
+                .toList();
         return plan.highlights().stream()
                 .filter(it -> !(it.kind().equals(Highlight.DUE) && open.contains(it.subject())))
                 .toList();
@@ -40,15 +43,15 @@ final class ProblemsText {
                 .filter(problem -> !isCause(problem))
                 .sorted(Comparator.comparing(Problem::severity))
                 .toList();
-        return Lists.grouped(problems, it -> RootCauses.general(line(it), it.where(), addresses))
-                .values()
-                .stream()
+        return Lists.grouped(problems, it -> RootCauses.general(line(it), it.where(), addresses)).values().stream()
                 .map(alike -> line(alike.get(0)) + likewise(alike.subList(1, alike.size())) + "\n")
                 .collect(Collectors.joining());
     }
 
     private static String likewise(List<Problem> more) {
-        return more.isEmpty() ? "" : more.stream().map(Problem::where).collect(Collectors.joining(", ", " (likewise ", ")"));
+        return more.isEmpty()
+                ? ""
+                : more.stream().map(Problem::where).collect(Collectors.joining(", ", " (likewise ", ")"));
     }
 
     private static String line(Problem it) {

@@ -70,7 +70,9 @@ final class Redundancy {
         var address = cluster.endpoint().address();
         if (cluster.endpoint().vip().isPresent() && usesEndpoint()) {
             groups.add(onMasters(Leader.VIP, "load balancer"));
-        } else if (usesEndpoint() && cluster.masters().stream().anyMatch(master -> master.address().equals(address))) {
+        } else if (usesEndpoint()
+                && cluster.masters().stream()
+                        .anyMatch(master -> master.address().equals(address))) {
             groups.add(new Group("master as its endpoint", 1, 1, 0, 1));
         }
         groups.sort(Comparator.comparingInt(Group::leastSpare));
@@ -81,7 +83,8 @@ final class Redundancy {
                 .map(Group::words)
                 .findFirst()
                 .or(this::otherTrouble);
-        if (trouble.isEmpty() && status.hosts().stream().allMatch(host -> host.ready().isEmpty())) {
+        if (trouble.isEmpty()
+                && status.hosts().stream().allMatch(host -> host.ready().isEmpty())) {
             return unknown();
         }
         var limit = Optional.of(groups.get(0).words()).filter(any -> least == 0 || !known);
@@ -125,7 +128,8 @@ final class Redundancy {
 
     /** The voters of etcd's own list; without that list, the members of the definition. */
     private Group etcd() {
-        boolean listed = status.etcd().stream().anyMatch(member -> member.learner().isPresent());
+        boolean listed =
+                status.etcd().stream().anyMatch(member -> member.learner().isPresent());
         var voters = new ArrayList<Optional<Boolean>>();
         for (var member : status.etcd()) {
             if (!member.learner().orElse(listed)) {
@@ -150,7 +154,8 @@ final class Redundancy {
     /** A master whose apiserver answers lacks only SSH. kha does not connect to other nodes, so their Node has to tell. */
     private boolean isGone(String name) {
         var silent = status.hosts().stream()
-                .filter(host -> host.outForRepair() || !(host.reachable() || host.apiserver().orElse(false)));
+                .filter(host -> host.outForRepair()
+                        || !(host.reachable() || host.apiserver().orElse(false)));
         var others = status.otherNodes().stream().filter(node -> !node.ready().orElse(true));
         return Stream.concat(silent, others).anyMatch(host -> host.name().equals(name));
     }

@@ -47,7 +47,8 @@ public record Report(List<String> checks, List<Finding> findings) {
         var text = new StringBuilder((healthy() ? "healthy: " : "NOT healthy: ") + Plan.counted(checks.size(), "check")
                 + ", " + Plan.counted(findings.size(), "finding")
                 + health().map(it -> "; " + it).orElse(""));
-        CheckIds.causes(checks).lines(findings).forEach(line -> text.append("\n  ").append(line));
+        CheckIds.causes(checks).lines(findings).forEach(line -> text.append("\n  ")
+                .append(line));
         var leaders = CheckIds.leaders(checks);
         return leaders.isEmpty()
                 ? text.toString()

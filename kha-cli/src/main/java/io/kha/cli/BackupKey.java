@@ -14,7 +14,8 @@ final class BackupKey {
     @Option(
             names = "--encryption-key",
             paramLabel = "FILE",
-            description = "A file with the backup's passphrase or random bytes. A lost or added final line end is tolerated.")
+            description =
+                    "A file with the backup's passphrase or random bytes. A lost or added final line end is tolerated.")
     private @Nullable Path key;
 
     static boolean isStream(Path file) {

@@ -185,7 +185,8 @@ class MeddledHostsTest extends OnTheLab {
                 Files.createDirectory(folder.resolve("templates")).resolve("memo.yaml"),
                 "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: memo}\n");
         var push = "cd \"$1\" && \"$0\" package . && NO_PROXY='*' \"$0\" push --plain-http memo-1.0.0.tgz \"$2\"";
-        Command.run(List.of("sh", "-c", push, helm, folder.toString(), registry)).orFail("helm push");
+        Command.run(List.of("sh", "-c", push, helm, folder.toString(), registry))
+                .orFail("helm push");
         var chart = Chart.of("memo", registry, "memo", "1.0.0").namespace("memos");
         var none = Addons.none().helm(Path.of(helm));
         var installed = defined().with(c -> c.addons(none.add(chart.plainHttp(true))));
@@ -210,7 +211,8 @@ class MeddledHostsTest extends OnTheLab {
         var config = "/etc/containerd/config.toml";
         script.ssh(WORKER, "cp " + config + " .");
         try {
-            for (var change : List.of("echo 'disabled_plugins = [\"cri\"]' >" + config, "systemctl restart containerd")) {
+            for (var change :
+                    List.of("echo 'disabled_plugins = [\"cri\"]' >" + config, "systemctl restart containerd")) {
                 script.ssh(WORKER, change);
                 says(verified("node/drift"), "ERROR", WORKER, config + ", line 1");
                 says(plan(defined()).problems(), WORKER, config + ", line 1");
@@ -253,8 +255,12 @@ class MeddledHostsTest extends OnTheLab {
             applied(define(merged(FLAG)));
 
             var upgrade = plan(upgraded());
-            var lost = upgrade.destroys().stream().filter(it -> it.kind().equals(Loss.CHANGE_BY_HAND)).toList();
-            assertEquals(List.of(SCHEDULER + " (--bind-address)"), lost.stream().map(Loss::name).toList());
+            var lost = upgrade.destroys().stream()
+                    .filter(it -> it.kind().equals(Loss.CHANGE_BY_HAND))
+                    .toList();
+            assertEquals(
+                    List.of(SCHEDULER + " (--bind-address)"),
+                    lost.stream().map(Loss::name).toList());
             says(quoted(lost.get(0).what()), "scheduler", "bind-address", "0.0.0.0");
             become(define(upgraded()));
             says(ask("get --raw /version"), "v" + newer);
@@ -281,21 +287,26 @@ class MeddledHostsTest extends OnTheLab {
             startWeb();
             ask("create pdb web --selector app=web --min-available 1");
             var pod = script.ssh(WORKER, WEB_PROCESS);
-            var outcome = meanwhile(released().with(c -> c.maintenance(m -> m.acceptPdbs(List.of("default/web")))), "kha-drain", () -> {
-                ask("wait node/" + WORKER + " --for jsonpath={.spec.unschedulable}=true");
-                var drain = script.ssh(WORKER, MAIN_PROCESS + "kha-drain");
-                var sshd = script.ssh(WORKER, MAIN_PROCESS + "ssh");
-                // As a security update does it.
-                script.ssh(WORKER, "cd /usr/lib/*-linux-gnu && cp -p libc.so.6 new && mv new libc.so.6");
-                says(script.ssh(WORKER, "needrestart -l -r a 2>&1"), "refused by systemd", "kha-drain.service");
-                assertNotEquals(sshd, script.ssh(WORKER, MAIN_PROCESS + "ssh"), "needrestart restarts other units");
-                script.ssh(WORKER, "! systemctl restart kha-drain");
-                assertEquals(drain, script.ssh(WORKER, MAIN_PROCESS + "kha-drain"));
+            var outcome = meanwhile(
+                    released().with(c -> c.maintenance(m -> m.acceptPdbs(List.of("default/web")))), "kha-drain", () -> {
+                        ask("wait node/" + WORKER + " --for jsonpath={.spec.unschedulable}=true");
+                        var drain = script.ssh(WORKER, MAIN_PROCESS + "kha-drain");
+                        var sshd = script.ssh(WORKER, MAIN_PROCESS + "ssh");
+                        // As a security update does it.
+                        script.ssh(WORKER, "cd /usr/lib/*-linux-gnu && cp -p libc.so.6 new && mv new libc.so.6");
+                        says(script.ssh(WORKER, "needrestart -l -r a 2>&1"), "refused by systemd", "kha-drain.service");
+                        assertNotEquals(
+                                sshd, script.ssh(WORKER, MAIN_PROCESS + "ssh"), "needrestart restarts other units");
+                        script.ssh(WORKER, "! systemctl restart kha-drain");
+                        assertEquals(drain, script.ssh(WORKER, MAIN_PROCESS + "kha-drain"));
 
-                // An old systemd does not protect the unit.
-                script.ssh(WORKER, "mkdir " + dropIns + " && printf '[Unit]\\nRefuseManualStop=no\\n' >" + dropIns + "/old.conf");
-                script.ssh(WORKER, "systemctl daemon-reload && systemctl restart kha-drain");
-            });
+                        // An old systemd does not protect the unit.
+                        script.ssh(
+                                WORKER,
+                                "mkdir " + dropIns + " && printf '[Unit]\\nRefuseManualStop=no\\n' >" + dropIns
+                                        + "/old.conf");
+                        script.ssh(WORKER, "systemctl daemon-reload && systemctl restart kha-drain");
+                    });
             fails(outcome, WORKER, "was restarted");
             assertEquals(pod, script.ssh(WORKER, WEB_PROCESS));
             says(ask("get node " + WORKER), "SchedulingDisabled", "v" + older);
@@ -321,14 +332,17 @@ class MeddledHostsTest extends OnTheLab {
         var version = "dpkg-query -Wf '${Version}' tool";
         script.emptyRepository(cluster);
         script.ssh(WORKER, OUTDATED_PACKAGE);
-        script.ssh(WORKER, "touch /run/busy && systemd-run apt-get update -o 'APT::Update::Pre-Invoke::=while [ -e /run/busy ]; do sleep 1; done'");
+        script.ssh(
+                WORKER,
+                "touch /run/busy && systemd-run apt-get update -o 'APT::Update::Pre-Invoke::=while [ -e /run/busy ]; do sleep 1; done'");
         try {
             var update = defined().with(c -> c.maintenance(m -> m.hostUpdate("at-" + System.currentTimeMillis())));
             meanwhile(update, "kha-update", () -> {
-                pause(Duration.ofSeconds(5));
-                assertEquals("1", script.ssh(WORKER, version));
-                script.ssh(WORKER, "systemctl is-active kha-update && rm /run/busy");
-            }).orThrow();
+                        pause(Duration.ofSeconds(5));
+                        assertEquals("1", script.ssh(WORKER, version));
+                        script.ssh(WORKER, "systemctl is-active kha-update && rm /run/busy");
+                    })
+                    .orThrow();
             assertEquals("2", script.ssh(WORKER, version));
         } finally {
             script.ssh(WORKER, "rm -f /run/busy");
@@ -341,8 +355,11 @@ class MeddledHostsTest extends OnTheLab {
     void aResetDetachesAVolumeWhoseServerIsGone() {
         var mounts = "/mnt/share /var/lib/kubelet/pods/gone/volumes/kubernetes.io~nfs/data";
         script.ssh(WORKER, "mkdir -p " + mounts + " && { test -c /dev/fuse || mknod /dev/fuse c 10 229; }");
-        script.ssh(WORKER, "systemd-run --unit mute bash -ec 'for at; do exec {fd}<>/dev/fuse;"
-                + " mount -it fuse -o fd=$fd,user_id=0,group_id=0,rootmode=40000 mute $at; done; sleep 300' - " + mounts);
+        script.ssh(
+                WORKER,
+                "systemd-run --unit mute bash -ec 'for at; do exec {fd}<>/dev/fuse;"
+                        + " mount -it fuse -o fd=$fd,user_id=0,group_id=0,rootmode=40000 mute $at; done; sleep 300' - "
+                        + mounts);
         try {
             await(WORKER, "grep '^mute /var' /proc/mounts");
             says(script.ssh(WORKER, "timeout -s KILL 1 ls /mnt/share; echo $?"), "137");
@@ -406,7 +423,8 @@ class MeddledHostsTest extends OnTheLab {
     }
 
     private Cluster merged(String yaml) throws IOException {
-        return Definition.read(Files.writeString(definition.resolveSibling("merged.yaml"), "extends: " + definition.getFileName() + "\n" + yaml));
+        return Definition.read(Files.writeString(
+                definition.resolveSibling("merged.yaml"), "extends: " + definition.getFileName() + "\n" + yaml));
     }
 
     private Cluster upgraded() {

@@ -54,8 +54,10 @@ class NodeDriftTest extends OnTheLab {
     @Order(1)
     void isBuilt() throws IOException {
         var version = lab.get("LAB_VERSION");
-        var first = ClusterLife.ofInit(new LabSite(version).lines())
-                .with(c -> c.kubernetes(version).masters(cluster.masters()).workers(cluster.workers()).network(cluster.network()));
+        var first = ClusterLife.ofInit(new LabSite(version).lines()).with(c -> c.kubernetes(version)
+                .masters(cluster.masters())
+                .workers(cluster.workers())
+                .network(cluster.network()));
         Files.writeString(definition, Definition.toYaml(first));
         become(defined());
     }
@@ -78,17 +80,20 @@ class NodeDriftTest extends OnTheLab {
     @Test
     @Order(4)
     void eachEditIsShown() {
-        var files = written("/etc/(kha|systemd|cni|containerd)/.*|/usr/local/(sbin/kha-|lib/systemd/).*|/etc/kubernetes/.*\\.conf");
-        var edit = "cp -p $f ${f%/*}/.${f##*/}.kept; case $f in /etc/kubernetes/*) sed -i '/server:/a\\    proxy-url: \"\"' $f;;"
-                + " */hosts.toml) sed -i s/resolve/push/ $f;;"
-                + " *.conflist) sed -i '1s/$/ /' $f;; */config.toml) sed -i '2a oom_score = -1' $f;; *) sed -i '$a # mine' $f;; esac";
+        var files = written(
+                "/etc/(kha|systemd|cni|containerd)/.*|/usr/local/(sbin/kha-|lib/systemd/).*|/etc/kubernetes/.*\\.conf");
+        var edit =
+                "cp -p $f ${f%/*}/.${f##*/}.kept; case $f in /etc/kubernetes/*) sed -i '/server:/a\\    proxy-url: \"\"' $f;;"
+                        + " */hosts.toml) sed -i s/resolve/push/ $f;;"
+                        + " *.conflist) sed -i '1s/$/ /' $f;; */config.toml) sed -i '2a oom_score = -1' $f;; *) sed -i '$a # mine' $f;; esac";
         changed(files, edit, () -> named(files, kha.verify(defined()), null));
     }
 
     @Test
     @Order(5)
     void oneApplyWritesKubeadmsFilesAgain() {
-        var files = written("/etc/kubernetes/.*|/var/.*|/etc/containerd/config.toml|/etc/kha/nginx.conf|.*/10-kubeadm.conf");
+        var files = written(
+                "/etc/kubernetes/.*|/var/.*|/etc/containerd/config.toml|/etc/kha/nginx.conf|.*/10-kubeadm.conf");
         files.forEach((node, paths) -> script.ssh(node, "rm " + String.join(" ", paths)));
         script.ssh(MASTER, "timeout 60 sh -c 'while pgrep -x etcd; do sleep 1; done'");
         named(files, kha.verify(defined()), kha.plan(defined()));
@@ -105,9 +110,20 @@ class NodeDriftTest extends OnTheLab {
         var files = new TreeMap<String, List<String>>();
         for (var node : NODES) {
             var disk = lab.get("LAB_STATE") + "/nodes/" + node + "/disk/";
-            var find = List.of("find", disk + "changes", disk + "plain", "-ignore_readdir_race", "-type", "f", "-printf", "/%P\\n");
-            var paths = Command.run(find, "").orFail("find").lines()
-                    .filter(path -> path.matches(pattern) && EXCUSED.keySet().stream().noneMatch(path::matches))
+            var find = List.of(
+                    "find",
+                    disk + "changes",
+                    disk + "plain",
+                    "-ignore_readdir_race",
+                    "-type",
+                    "f",
+                    "-printf",
+                    "/%P\\n");
+            var paths = Command.run(find, "")
+                    .orFail("find")
+                    .lines()
+                    .filter(path ->
+                            path.matches(pattern) && EXCUSED.keySet().stream().noneMatch(path::matches))
                     .sorted()
                     .toList();
             System.out.println("    " + node + ": " + paths);
@@ -133,9 +149,17 @@ class NodeDriftTest extends OnTheLab {
         System.out.println(report + "\n" + (plan == null ? "" : plan.problems()));
         var unnamed = new ArrayList<String>();
         files.forEach((node, paths) -> {
-            var said = report.findings().stream().filter(it -> it.host().equals(node)).map(Finding::what).toList() + " "
-                    + (plan == null ? "" : plan.steps().stream().filter(it -> it.host().equals(node))
-                            .flatMap(it -> it.ops().stream()).map(op -> op.what()).toList());
+            var said = report.findings().stream()
+                            .filter(it -> it.host().equals(node))
+                            .map(Finding::what)
+                            .toList() + " "
+                    + (plan == null
+                            ? ""
+                            : plan.steps().stream()
+                                    .filter(it -> it.host().equals(node))
+                                    .flatMap(it -> it.ops().stream())
+                                    .map(op -> op.what())
+                                    .toList());
             paths.stream().filter(path -> !said.contains(path)).forEach(path -> unnamed.add(node + ":" + path));
         });
         assertEquals(List.of(), unnamed);

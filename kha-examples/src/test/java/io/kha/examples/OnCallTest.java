@@ -28,7 +28,8 @@ import org.junit.jupiter.api.function.Executable;
 @Tag("proof")
 @Tag("kept")
 class OnCallTest extends OnTheLab {
-    private static final String RUNC = "runc=$(PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin; command -v runc); ";
+    private static final String RUNC =
+            "runc=$(PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin; command -v runc); ";
 
     private final List<Executable> verdicts = new ArrayList<>();
     private Cluster defined;
@@ -67,10 +68,12 @@ class OnCallTest extends OnTheLab {
         try {
             script.crash(masters.toArray(String[]::new));
             script.boot(masters.toArray(String[]::new));
-            var report = begins("API DOWN", String.join(", ", masters) + ": .*runc is missing or damaged", "kha.plan(cluster)");
+            var report = begins(
+                    "API DOWN", String.join(", ", masters) + ": .*runc is missing or damaged", "kha.plan(cluster)");
             var plan = kha.plan(defined);
             System.out.println(plan.summary());
-            verdicts.add(() -> assertFalse((report.findings() + plan.summary()).contains("kha.restore"), report::toString));
+            verdicts.add(
+                    () -> assertFalse((report.findings() + plan.summary()).contains("kha.restore"), report::toString));
             assertFalse(plan.summary().contains("drains"), plan::summary);
             kha.apply(plan, Progress.console()).orThrow();
         } finally {

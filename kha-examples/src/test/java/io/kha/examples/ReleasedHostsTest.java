@@ -102,8 +102,13 @@ class ReleasedHostsTest {
                 source(fleet),
                 new KubernetesApi(),
                 "test")) {
-            Callable<List<String>> drift = () -> engine.verify(cluster, hosts.inventory(), List.of(new DriftCheck()), List.of(), all -> all)
-                    .findings().stream().map(Finding::what).toList();
+            Callable<List<String>> drift =
+                    () -> engine
+                            .verify(cluster, hosts.inventory(), List.of(new DriftCheck()), List.of(), all -> all)
+                            .findings()
+                            .stream()
+                            .map(Finding::what)
+                            .toList();
             assertEquals(List.of(), drift.call());
 
             // Without the ConfigMaps only kha's own record can explain a value, as for a change of settings.
@@ -116,7 +121,9 @@ class ReleasedHostsTest {
             master.write(manifest, master.text(manifest).replaceFirst(".*--bind-address.*\n", ""));
             master.write(config, master.text(config).replace("rotateCertificates: true\n", ""));
             assertEquals(
-                    List.of(manifest + " is edited: --bind-address was removed by hand", config + " is edited: rotateCertificates was removed by hand"),
+                    List.of(
+                            manifest + " is edited: --bind-address was removed by hand",
+                            config + " is edited: rotateCertificates was removed by hand"),
                     drift.call());
         }
     }

@@ -33,9 +33,14 @@ class AddonLeftoversTest extends WithSnapshots {
         build("init");
         var namespace = "{metadata: {name: notes}, status: {phase: Terminating, conditions:"
                 + " [{status: 'False', message: All parsed}, {status: 'True', message: Discovery failed}]}}";
-        assertEquals(201, fleet.ask("POST", "/api/v1/namespaces", "application/json", namespace).status());
+        assertEquals(
+                201,
+                fleet.ask("POST", "/api/v1/namespaces", "application/json", namespace)
+                        .status());
         for (var addon : List.of(chart(), Manifests.of("note", MAP))) {
-            says("notes is Terminating, and the apply fails unless it is gone by then. Discovery failed", plan(addon).problems());
+            says(
+                    "notes is Terminating, and the apply fails unless it is gone by then. Discovery failed",
+                    plan(addon).problems());
         }
         assertFalse(plan(chart().namespace("other")).problems().toString().contains("Terminating"));
     }

@@ -147,7 +147,9 @@ class DeepVerificationTest {
     @Test
     void aNodeUnderPressureIsNamedByVerifyAndStatus() {
         fleet.host("w1").fillDisk();
-        says("ERROR nodes/healthy w1: the node has DiskPressure", kha.verify(cluster).findings());
+        says(
+                "ERROR nodes/healthy w1: the node has DiskPressure",
+                kha.verify(cluster).findings());
         var status = kha.status(cluster);
         assertEquals(List.of("DiskPressure"), status.host("w1").pressure());
         assertEquals(List.of(), status.host("w2").pressure());

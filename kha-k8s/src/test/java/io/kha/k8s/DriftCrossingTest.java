@@ -25,7 +25,8 @@ class DriftCrossingTest {
     private static final String KUBECONFIG = "/etc/kubernetes/kubelet.conf";
 
     private static final List<String> OPERATIONS = List.of(
-            "UPGRADE SETTINGS CONTAINERD KUBELET_STATE ETCD_FLAGS ENCRYPTION HARDENING ENDPOINT RENEW TRUST_BOTH ISSUE_NEW DISTRUST_OLD RESTORE patches kubelet-flags rebuild".split(" "));
+            "UPGRADE SETTINGS CONTAINERD KUBELET_STATE ETCD_FLAGS ENCRYPTION HARDENING ENDPOINT RENEW TRUST_BOTH ISSUE_NEW DISTRUST_OLD RESTORE patches kubelet-flags rebuild"
+                    .split(" "));
 
     /** Files that kha writes or edits itself. A plan's diff shows what they lose. */
     private static final List<HandEdit> OTHERS = List.of(
@@ -41,8 +42,10 @@ class DriftCrossingTest {
         var site = CrossingSite.running(name.equals("ENDPOINT") ? Layout.STACKED : Layout.INIT);
         var command = CrossingCommand.APPLY;
         switch (name) {
-            case "patches" -> site.edit(c -> c.kubeadm(k -> k.patches(Map.of("etcd.yaml", "metadata: {annotations: {a: b}}\n"))));
-            case "kubelet-flags" -> site.edit(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("v", "2"))));
+            case "patches" ->
+                site.edit(c -> c.kubeadm(k -> k.patches(Map.of("etcd.yaml", "metadata: {annotations: {a: b}}\n"))));
+            case "kubelet-flags" ->
+                site.edit(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("v", "2"))));
             case "rebuild" -> {
                 CrossingOperation.UPGRADE.prepare(site);
                 site.run(command);
@@ -59,7 +62,9 @@ class DriftCrossingTest {
 
     private static <T> Stream<T> sample(List<T> all, int usual) {
         int stride = Sample.stride(usual);
-        return IntStream.range(0, all.size()).filter(i -> i % stride == Sample.offset(stride)).mapToObj(all::get);
+        return IntStream.range(0, all.size())
+                .filter(i -> i % stride == Sample.offset(stride))
+                .mapToObj(all::get);
     }
 
     static Stream<String> operations() {
@@ -72,7 +77,9 @@ class DriftCrossingTest {
         var start = PREPARED.computeIfAbsent(operation, DriftCrossingTest::prepare);
         var site = start.site().copy();
         // A kubelet from a package has its drop-in elsewhere.
-        var others = OTHERS.stream().filter(edit -> site.layout == Layout.INIT || !edit.path().equals(DROP_IN)).toList();
+        var others = OTHERS.stream()
+                .filter(edit -> site.layout == Layout.INIT || !edit.path().equals(DROP_IN))
+                .toList();
         Lists.concat(HandEdit.ALL, others).forEach(edit -> edit.make(site.fleet));
         try (var kha = Built.kha(site.fleet)) {
             var plan = start.command().plan().apply(kha, site);
@@ -80,19 +87,34 @@ class DriftCrossingTest {
             HandEdit.ALL.forEach(edit -> assertEquals(!edit.lasts(site.fleet), edit.isNamed(plan), edit::toString));
             assertEquals(
                     HandEdit.ALL.stream().filter(edit -> edit.isNamed(plan)).count(),
-                    plan.destroys().stream().filter(loss -> loss.name().endsWith(")")).map(loss -> loss.host() + loss.name()).distinct().count(),
+                    plan.destroys().stream()
+                            .filter(loss -> loss.name().endsWith(")"))
+                            .map(loss -> loss.host() + loss.name())
+                            .distinct()
+                            .count(),
                     plan::summary);
-            var wiped = plan.destroys().stream().anyMatch(loss -> loss.kind().equals(Loss.HOST) && loss.host().equals("w1"));
-            others.forEach(edit -> assertTrue(wiped || edit.lasts(site.fleet) || plan.diff().contains(edit.mark()), edit::toString));
+            var wiped = plan.destroys().stream()
+                    .anyMatch(
+                            loss -> loss.kind().equals(Loss.HOST) && loss.host().equals("w1"));
+            others.forEach(edit ->
+                    assertTrue(wiped || edit.lasts(site.fleet) || plan.diff().contains(edit.mark()), edit::toString));
         }
     }
 
     static Stream<Arguments> deletions() {
         var groups = List.of(
-                Stream.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler").map(HandEdit::manifest).toList(),
-                Stream.of("admin", "scheduler", "controller-manager", "kubelet").map(name -> "/etc/kubernetes/" + name + ".conf").toList(),
+                Stream.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler")
+                        .map(HandEdit::manifest)
+                        .toList(),
+                Stream.of("admin", "scheduler", "controller-manager", "kubelet")
+                        .map(name -> "/etc/kubernetes/" + name + ".conf")
+                        .toList(),
                 List.of(HandEdit.CONFIG, HandEdit.FLAGS, CONTAINERD, DROP_IN));
-        return sample(OPERATIONS.stream().flatMap(operation -> groups.stream().map(paths -> Arguments.of(operation, paths))).toList(), 25);
+        return sample(
+                OPERATIONS.stream()
+                        .flatMap(operation -> groups.stream().map(paths -> Arguments.of(operation, paths)))
+                        .toList(),
+                25);
     }
 
     @ParameterizedTest
@@ -102,7 +124,8 @@ class DriftCrossingTest {
         var site = start.site().copy();
         var files = Stream.of("m2", "w1")
                 .map(site.fleet::host)
-                .flatMap(host -> paths.stream().filter(path -> host.file(path).exists()).map(path -> Map.entry(host, path)))
+                .flatMap(host ->
+                        paths.stream().filter(path -> host.file(path).exists()).map(path -> Map.entry(host, path)))
                 .toList();
         files.forEach(file -> file.getKey().delete(file.getValue()));
         try (var kha = Built.kha(site.fleet)) {
@@ -111,7 +134,11 @@ class DriftCrossingTest {
                 assertTrue(paths.stream().anyMatch(plan.problems().toString()::contains), plan.errors()::toString);
                 return;
             }
-            assertEquals(List.of(), plan.destroys().stream().filter(loss -> loss.kind().equals(Loss.CHANGE_BY_HAND)).toList());
+            assertEquals(
+                    List.of(),
+                    plan.destroys().stream()
+                            .filter(loss -> loss.kind().equals(Loss.CHANGE_BY_HAND))
+                            .toList());
             if (!plan.postponed().isEmpty()) {
                 var outcome = kha.apply(plan);
                 assertFalse(outcome instanceof Outcome.Failed, outcome::toString);
@@ -119,8 +146,13 @@ class DriftCrossingTest {
             }
             kha.apply(plan).orThrow();
             for (var file : files) {
-                assertTrue(file.getKey().file(file.getValue()).exists()
-                        || kha.verify(site.definition).findings().toString().contains(file.getValue()), file::toString);
+                assertTrue(
+                        file.getKey().file(file.getValue()).exists()
+                                || kha.verify(site.definition)
+                                        .findings()
+                                        .toString()
+                                        .contains(file.getValue()),
+                        file::toString);
             }
         }
     }

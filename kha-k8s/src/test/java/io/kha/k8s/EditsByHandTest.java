@@ -36,13 +36,17 @@ class EditsByHandTest {
     }
 
     private List<Finding> shown() {
-        return kha.verify(site.definition).findings().stream().filter(it -> it.what().contains("by hand")).toList();
+        return kha.verify(site.definition).findings().stream()
+                .filter(it -> it.what().contains("by hand"))
+                .toList();
     }
 
     private void paste(Object messages) {
-        var file = (ObjectNode) YamlTrees.read(Definition.toYaml(site.definition)).get(0);
+        var file =
+                (ObjectNode) YamlTrees.read(Definition.toYaml(site.definition)).get(0);
         Matches.of(Pattern.compile("`((kubeadm|etcd): [^`]+)`"), messages.toString())
-                .forEach(line -> Merges.merge(file, (ObjectNode) YamlTrees.read(line).get(0)));
+                .forEach(line ->
+                        Merges.merge(file, (ObjectNode) YamlTrees.read(line).get(0)));
         site.definition = Definition.parse(file.toString());
     }
 
@@ -68,8 +72,12 @@ class EditsByHandTest {
 
     @Test
     void anUpgradeKeepsTheKeysOfSecrets() {
-        site.fleet.hosts().forEach(host -> host.write("/srv/keys/k.yaml", "resources: [{resources: [secrets], providers: [{identity: {}}]}]"));
-        HandEdit.flag("kube-apiserver", "encryption-provider-config", "/srv/keys/k.yaml").make(site.fleet);
+        site.fleet
+                .hosts()
+                .forEach(host -> host.write(
+                        "/srv/keys/k.yaml", "resources: [{resources: [secrets], providers: [{identity: {}}]}]"));
+        HandEdit.flag("kube-apiserver", "encryption-provider-config", "/srv/keys/k.yaml")
+                .make(site.fleet);
         HandEdit.volume("kube-apiserver", "/srv/keys").make(site.fleet);
 
         var errors = upgrade().errors();
@@ -83,7 +91,8 @@ class EditsByHandTest {
 
     @Test
     void aWiderSubnetIsAnEditThatNoSettingKeeps() {
-        var wider = new HandEdit("m2", HandEdit.manifest("kube-controller-manager"), "--cluster-cidr", "", "/16", "/15");
+        var wider =
+                new HandEdit("m2", HandEdit.manifest("kube-controller-manager"), "--cluster-cidr", "", "/16", "/15");
         wider.make(site.fleet);
 
         assertTrue(wider.isNamed(upgrade()));
@@ -93,8 +102,10 @@ class EditsByHandTest {
     @Test
     void secretsAreNotShown() {
         HandEdit.flag("kube-apiserver", "oidc-client-secret", "hunter2").make(site.fleet);
-        HandEdit.field("etcd", "", "", "env: [{name: API_TOKEN, value: hunter2}]").make(site.fleet);
-        new HandEdit("w1", HandEdit.CONFIG, "", "", "\\z", "staticPodURLHeader: {Authorization: [hunter2]}\n").make(site.fleet);
+        HandEdit.field("etcd", "", "", "env: [{name: API_TOKEN, value: hunter2}]")
+                .make(site.fleet);
+        new HandEdit("w1", HandEdit.CONFIG, "", "", "\\z", "staticPodURLHeader: {Authorization: [hunter2]}\n")
+                .make(site.fleet);
 
         assertEquals(3, shown().size());
         var plan = upgrade();

@@ -19,7 +19,8 @@ record HandEdit(String host, String path, String name, String mark, String patte
             flag("kube-controller-manager", "terminated-pod-gc-threshold", "77"),
             flag("etcd", "heartbeat-interval", "150"),
             flag("etcd", "quota-backend-bytes", "3000000000"),
-            new HandEdit("m2", manifest("kube-scheduler"), "--leader-elect", "elect=false", "elect=true", "elect=false"),
+            new HandEdit(
+                    "m2", manifest("kube-scheduler"), "--leader-elect", "elect=false", "elect=true", "elect=false"),
             volume("kube-scheduler", "/srv/plugins"),
             field("kube-apiserver", "the variable GOGC", "GOGC", "env: [{name: GOGC, value: '50'}]"),
             field("etcd", "resources.limits.memory", "3Gi", "resources: {limits: {memory: 3Gi}}"),
@@ -34,7 +35,8 @@ record HandEdit(String host, String path, String name, String mark, String patte
 
     static HandEdit flag(String program, String name, String value) {
         var word = "--" + name + "=" + value;
-        return new HandEdit("m2", manifest(program), "--" + name, word, "( +- )" + program + "\n", "$0$1" + word + "\n");
+        return new HandEdit(
+                "m2", manifest(program), "--" + name, word, "( +- )" + program + "\n", "$0$1" + word + "\n");
     }
 
     static HandEdit field(String program, String name, String mark, String yaml) {
@@ -42,8 +44,14 @@ record HandEdit(String host, String path, String name, String mark, String patte
     }
 
     static HandEdit volume(String program, String path) {
-        return new HandEdit("m2", manifest(program), "the volume " + path, path, "\\z",
-                "      volumeMounts: [{name: mine, mountPath: " + path + "}]\n  volumes: [{name: mine, hostPath: {path: " + path + "}}]\n");
+        return new HandEdit(
+                "m2",
+                manifest(program),
+                "the volume " + path,
+                path,
+                "\\z",
+                "      volumeMounts: [{name: mine, mountPath: " + path
+                        + "}]\n  volumes: [{name: mine, hostPath: {path: " + path + "}}]\n");
     }
 
     void make(SimulatedFleet fleet) {
@@ -59,7 +67,9 @@ record HandEdit(String host, String path, String name, String mark, String patte
     }
 
     boolean isNamed(Plan plan) {
-        return plan.destroys().stream().anyMatch(loss -> loss.kind().equals(Loss.CHANGE_BY_HAND)
-                && loss.host().equals(host) && loss.name().equals(path + " (" + name + ")"));
+        return plan.destroys().stream()
+                .anyMatch(loss -> loss.kind().equals(Loss.CHANGE_BY_HAND)
+                        && loss.host().equals(host)
+                        && loss.name().equals(path + " (" + name + ")"));
     }
 }

@@ -36,8 +36,9 @@ class HealthTest {
     private static final List<Host> HOSTS = IntStream.rangeClosed(1, 6)
             .mapToObj(i -> Host.of("h" + i, "10.0.0." + i))
             .toList();
-    private static final Cluster INIT = Cluster.of("prod", c -> InitLayout.set(
-            c.kubernetes("1.35.6").masters(hosts(1, 2, 3)).workers(hosts(4))));
+    private static final Cluster INIT = Cluster.of(
+            "prod",
+            c -> InitLayout.set(c.kubernetes("1.35.6").masters(hosts(1, 2, 3)).workers(hosts(4))));
     private static final String ONE_DEAD = "DEGRADED, can take no failure: 2 of 3 etcd members work";
 
     private SimulatedFleet fleet = Built.fleet(INIT, HOSTS);
@@ -186,7 +187,8 @@ class HealthTest {
         return Stream.of(
                 c -> c.endpoint(Endpoint.vip("10.0.0.80")),
                 c -> c.endpoint(Endpoint.nodeProxy().port(7555)),
-                c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("token-auth-file", "/etc/kubernetes/pki/tokens"))),
+                c -> c.kubeadm(k -> k.extraArgs(
+                        Kubeadm.Component.APISERVER, Map.of("token-auth-file", "/etc/kubernetes/pki/tokens"))),
                 c -> c.masters(hosts(2, 3)));
     }
 
@@ -202,7 +204,8 @@ class HealthTest {
     @Test
     void aLostFileOfAFlagInForceIsAFailure() {
         var path = "/etc/kubernetes/pki/tokens";
-        var with = INIT.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("token-auth-file", path))));
+        var with = INIT.with(
+                c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("token-auth-file", path))));
         INIT.masters().forEach(it -> fleet.host(it.name()).write(path, "a,b,c\n"));
         kha.apply(kha.plan(with)).orThrow();
         fleet.host("h2").delete(path);

@@ -21,13 +21,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Drift that kubeadm's files do not show, and renewals beside lost files. */
 class HiddenDriftTest {
     private static final String APISERVER = HandEdit.manifest("kube-apiserver");
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> InitLayout.set(c.kubernetes("1.34.3")
-            .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
-            .workers(Host.of("w1", "10.0.0.11"))));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> InitLayout.set(c.kubernetes("1.34.3")
+                    .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
+                    .workers(Host.of("w1", "10.0.0.11"))));
     private static final Cluster SINGLE = CLUSTER.with(c -> c.masters(CLUSTER.host("m1")));
 
     private static List<Finding> drift(Kha kha, Cluster cluster) {
-        return kha.verify(cluster).findings().stream().filter(it -> it.check().equals("node/drift")).toList();
+        return kha.verify(cluster).findings().stream()
+                .filter(it -> it.check().equals("node/drift"))
+                .toList();
     }
 
     private static void says(Object said, String... words) {
@@ -50,7 +54,10 @@ class HiddenDriftTest {
                 """);
         try (var kha = Built.kha(fleet)) {
             says(kha.plan(SINGLE).errors(), "could not read Secrets");
-            Converged.to(kha, SINGLE.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", keys)))));
+            Converged.to(
+                    kha,
+                    SINGLE.with(c -> c.kubeadm(k ->
+                            k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", keys)))));
         }
         says(master.text(APISERVER), keys);
     }
@@ -66,9 +73,17 @@ class HiddenDriftTest {
         fleet.host("m2").delete(HandEdit.manifest(pod));
         try (var kha = Built.kha(fleet)) {
             var plan = kha.renew(CLUSTER);
-            assertEquals(!pod.equals("kube-scheduler"), plan.problems().toString().contains("m2 lacks"));
+            assertEquals(
+                    !pod.equals("kube-scheduler"), plan.problems().toString().contains("m2 lacks"));
             kha.apply(plan).orThrow();
-            assertEquals(renewed, String.join(" ", names.stream().filter(it -> !before.contains(fleet.host(it).text(path))).toList()));
+            assertEquals(
+                    renewed,
+                    String.join(
+                            " ",
+                            names.stream()
+                                    .filter(it ->
+                                            !before.contains(fleet.host(it).text(path)))
+                                    .toList()));
             Converged.to(kha, CLUSTER);
         }
     }
@@ -96,9 +111,12 @@ class HiddenDriftTest {
             assertEquals(List.of(), drift(kha, units.with(c -> c.kubernetes("1.35.0"))));
             edited.forEach((host, unit) -> {
                 var path = "/etc/systemd/system/" + unit;
-                fleet.host(host).write(path, fleet.host(host).text(path).replace("[Service]\n", "[Service]\nNice=-7\n"));
+                fleet.host(host)
+                        .write(path, fleet.host(host).text(path).replace("[Service]\n", "[Service]\nNice=-7\n"));
             });
-            var words = edited.values().stream().map(unit -> unit + " differs in line").toArray(String[]::new);
+            var words = edited.values().stream()
+                    .map(unit -> unit + " differs in line")
+                    .toArray(String[]::new);
             says(drift(kha, units), words);
             says(Converged.to(kha, units).problems(), words);
         }
@@ -108,11 +126,16 @@ class HiddenDriftTest {
     void overriddenFieldsOfTheKubeletAreNamed() {
         var fleet = Built.fleet(SINGLE);
         var worker = fleet.host("w1");
-        worker.write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=\"--max-pods=50 --kube-reserved=cpu=1 --config-dir=/etc/mine\"\n");
-        worker.write("/etc/mine/a.conf", "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\npodPidsLimit: 900\n");
+        worker.write(
+                "/etc/default/kubelet",
+                "KUBELET_EXTRA_ARGS=\"--max-pods=50 --kube-reserved=cpu=1 --config-dir=/etc/mine\"\n");
+        worker.write(
+                "/etc/mine/a.conf",
+                "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\npodPidsLimit: 900\n");
         fleet.crash(worker);
         fleet.boot(worker);
-        var defined = SINGLE.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60, "podPidsLimit", 800, "kubeReserved", Map.of("cpu", "1000m")))));
+        var defined = SINGLE.with(c -> c.kubeadm(
+                k -> k.kubelet(Map.of("maxPods", 60, "podPidsLimit", 800, "kubeReserved", Map.of("cpu", "1000m")))));
         try (var kha = Built.kha(fleet)) {
             var plan = kha.plan(defined);
             says(plan.problems(), "--max-pods overrides", "/etc/mine/a.conf overrides");

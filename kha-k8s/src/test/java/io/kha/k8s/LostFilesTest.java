@@ -29,9 +29,11 @@ class LostFilesTest {
     private static final String SCHEDULER = K8S + "manifests/kube-scheduler.yaml";
     private static final String TOML = "/etc/containerd/config.toml";
     private static final String INSTANCE = "/var/lib/kubelet/instance-config.yaml";
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> InitLayout.set(c.kubernetes("1.34.3")
-            .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
-            .workers(Host.of("w1", "10.0.0.11"))));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> InitLayout.set(c.kubernetes("1.34.3")
+                    .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
+                    .workers(Host.of("w1", "10.0.0.11"))));
     private static final Cluster UPGRADED = CLUSTER.with(c -> c.kubernetes("1.35.0"));
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER);
@@ -45,7 +47,9 @@ class LostFilesTest {
     }
 
     private List<Finding> drift(Cluster cluster) {
-        return kha.verify(cluster).findings().stream().filter(it -> it.check().equals("node/drift")).toList();
+        return kha.verify(cluster).findings().stream()
+                .filter(it -> it.check().equals("node/drift"))
+                .toList();
     }
 
     private static void says(Object said, String... words) {
@@ -60,7 +64,9 @@ class LostFilesTest {
         "w1, kubelet.conf " + TOML + " " + INSTANCE
     })
     void oneApplyWritesThemAgain(String host, String names) {
-        var paths = Stream.of(names.split(" ")).map(name -> name.startsWith("/") ? name : K8S + name).toArray(String[]::new);
+        var paths = Stream.of(names.split(" "))
+                .map(name -> name.startsWith("/") ? name : K8S + name)
+                .toArray(String[]::new);
         var toml = fleet.host(host).text(TOML);
         Stream.of(paths).forEach(fleet.host(host)::delete);
         says(drift(CLUSTER), paths);
@@ -79,7 +85,9 @@ class LostFilesTest {
         says(kha.plan(UPGRADED).errors(), "apply the running version first");
         Converged.to(kha, CLUSTER);
         master.delete(SCHEDULER);
-        fleet.failAt(point -> point.op() != null && point.op().describe().contains("kubeadm upgrade"), Fault.exit(1, "stopped"));
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("kubeadm upgrade"),
+                Fault.exit(1, "stopped"));
         says(kha.apply(kha.plan(UPGRADED)), "stopped");
         says(master.text(SCHEDULER), "v1.34.3");
     }
@@ -129,7 +137,9 @@ class LostFilesTest {
 
     @Test
     void aCopyOfAManifestRefusesOnlyChangesOfItsPod() {
-        master.write(APISERVER + ".bak", master.text(APISERVER).replaceFirst("( +- )kube-apiserver\n", "$0$1--event-ttl=7h\n"));
+        master.write(
+                APISERVER + ".bak",
+                master.text(APISERVER).replaceFirst("( +- )kube-apiserver\n", "$0$1--event-ttl=7h\n"));
         says(drift(CLUSTER), APISERVER + ".bak also defines", "the running kube-apiserver differs in --event-ttl");
         says(kha.plan(UPGRADED).errors(), APISERVER + ".bak");
         says(kha.plan(verbose(Kubeadm.Component.APISERVER)).errors(), APISERVER + ".bak");
@@ -154,7 +164,8 @@ class LostFilesTest {
 
     @Test
     void editsOfOwnFilesAreNamed_andPendingWorkIsNoDrift() {
-        assertEquals(List.of(), drift(CLUSTER.with(c -> c.masters(CLUSTER.masters().subList(0, 1)))));
+        assertEquals(
+                List.of(), drift(CLUSTER.with(c -> c.masters(CLUSTER.masters().subList(0, 1)))));
         var paths = new String[] {"/etc/kha/nginx.conf", "/etc/systemd/system/kubelet.service"};
         Stream.of(paths).forEach(path -> worker.write(path, "# mine\n" + worker.text(path)));
         says(drift(CLUSTER), paths);

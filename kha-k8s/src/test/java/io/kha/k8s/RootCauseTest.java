@@ -24,10 +24,11 @@ import org.junit.jupiter.api.Test;
 class RootCauseTest extends WithSnapshots {
     private static final String MASTERS = "ip-10-0-0-1, ip-10-0-0-2, ip-10-0-0-3";
     private static final String KUBELET = "kubelet.service";
-    private static final String NO_SANDBOX = "kubelet unit E0101 10:00:00.1 7 pod_workers.go:1] \"Error syncing pod, skipping\""
-            + " err=\"CreatePodSandboxError: rpc error: code = Unknown desc = failed to start sandbox ID:"
-            + " failed to create containerd task: failed to create shim task: OCI runtime create failed:"
-            + " runc did not terminate successfully: exit status 1\" pod=\"kube-system/etcd-NAME\" podUID=\"1\"";
+    private static final String NO_SANDBOX =
+            "kubelet unit E0101 10:00:00.1 7 pod_workers.go:1] \"Error syncing pod, skipping\""
+                    + " err=\"CreatePodSandboxError: rpc error: code = Unknown desc = failed to start sandbox ID:"
+                    + " failed to create containerd task: failed to create shim task: OCI runtime create failed:"
+                    + " runc did not terminate successfully: exit status 1\" pod=\"kube-system/etcd-NAME\" podUID=\"1\"";
 
     @BeforeEach
     void threeMasters() {
@@ -42,7 +43,9 @@ class RootCauseTest extends WithSnapshots {
         says("runc did not terminate", report.toString().lines().toList().get(1));
         advisesNoRestore(report.findings());
         var plan = kha.plan(cluster).summary();
-        says("! cause: " + MASTERS + ": containerd cannot start etcd", plan.lines().toList().get(1));
+        says(
+                "! cause: " + MASTERS + ": containerd cannot start etcd",
+                plan.lines().toList().get(1));
         says("steps cannot be decided", plan);
         assertFalse(plan.contains("decided during the apply"), plan);
         var joining = kha.plan(cluster.with(c -> c.masters(hosts.subList(0, 4))));
@@ -97,11 +100,14 @@ class RootCauseTest extends WithSnapshots {
     @Test
     void membersWithTheirDataNeedNoRestore() {
         List.of(host(0), host(1)).forEach(master -> master.stop(KUBELET));
-        advisesNoRestore(begins("API DOWN", "ip-10-0-0-1, ip-10-0-0-2: kubelet is stopped", "kha.plan").findings());
+        advisesNoRestore(begins("API DOWN", "ip-10-0-0-1, ip-10-0-0-2: kubelet is stopped", "kha.plan")
+                .findings());
         host(0).delete("/etc/kubernetes/manifests/etcd.yaml");
-        advisesNoRestore(begins("API DOWN", "ip-10-0-0-1: /etc/kubernetes/manifests/etcd.yaml is missing", "kha.plan").findings());
+        advisesNoRestore(begins("API DOWN", "ip-10-0-0-1: /etc/kubernetes/manifests/etcd.yaml is missing", "kha.plan")
+                .findings());
         host(1).fillDisk();
-        advisesNoRestore(begins("API DOWN", "ip-10-0-0-2: the disk of /var/lib/etcd is full", "`du ").findings());
+        advisesNoRestore(begins("API DOWN", "ip-10-0-0-2: the disk of /var/lib/etcd is full", "`du ")
+                .findings());
     }
 
     @Test
@@ -109,22 +115,27 @@ class RootCauseTest extends WithSnapshots {
         fleet.hosts().forEach(fleet::crash);
         fleet.advance(Duration.ofDays(400));
         fleet.hosts().forEach(fleet::boot);
-        advisesNoRestore(begins("API DOWN", "certificates have expired", "kha.renew(cluster)").findings());
-        advisesNoRestore(kha.plan(cluster.with(c -> c.masters(hosts.subList(0, 4)))).problems());
+        advisesNoRestore(begins("API DOWN", "certificates have expired", "kha.renew(cluster)")
+                .findings());
+        advisesNoRestore(
+                kha.plan(cluster.with(c -> c.masters(hosts.subList(0, 4)))).problems());
     }
 
     @Test
     void aDeadMasterComesBeforeAWorkersFault() {
         host(5).fillDisk();
         fleet.crash(host(1));
-        says("host/fit ip-10-0-0-6", begins("can take no failure", "ip-10-0-0-2: the host does not answer", ".leaving(..)"));
+        says(
+                "host/fit ip-10-0-0-6",
+                begins("can take no failure", "ip-10-0-0-2: the host does not answer", ".leaving(..)"));
     }
 
     @Test
     void aLostQuorum() {
         List.of(host(0), host(1)).forEach(fleet::crash);
         host(2).stop(KUBELET); // starting it would not help
-        var report = begins("API DOWN", "ip-10-0-0-1, ip-10-0-0-2: no answer", "kha.backup(cluster, backup, \"ip-10-0-0-3\")");
+        var report = begins(
+                "API DOWN", "ip-10-0-0-1, ip-10-0-0-2: no answer", "kha.backup(cluster, backup, \"ip-10-0-0-3\")");
         says("ERROR host/answers ip-10-0-0-1, ip-10-0-0-2: ", report);
         says("kha.restore", report);
         assertFalse(report.toString().contains("leaders"), report::toString);
@@ -138,7 +149,9 @@ class RootCauseTest extends WithSnapshots {
         says(cause, lines.get(1));
         says(next, lines.get(2));
         lines.forEach(line -> assertTrue(line.length() <= 200, line));
-        assertEquals(List.of("  cause", "  next"), lines.stream().skip(1).map(it -> it.split(":", 2)[0]).toList());
+        assertEquals(
+                List.of("  cause", "  next"),
+                lines.stream().skip(1).map(it -> it.split(":", 2)[0]).toList());
         return report;
     }
 
@@ -152,7 +165,9 @@ class RootCauseTest extends WithSnapshots {
         List.of(host(0), host(1), host(2)).forEach(master -> master.stop(KUBELET));
         kha.close();
         var transport = changing(Transport.class, fleet, (connected, arguments) -> {
-            if (!(connected instanceof Connection connection && arguments[0] instanceof Host host && cluster.masters().contains(host))) {
+            if (!(connected instanceof Connection connection
+                    && arguments[0] instanceof Host host
+                    && cluster.masters().contains(host))) {
                 return connected;
             }
             var log = line.replace("NAME", host.name()).replace(" ID", " " + "%064x".formatted(hosts.indexOf(host)));

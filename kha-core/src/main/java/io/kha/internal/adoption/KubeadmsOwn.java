@@ -27,7 +27,9 @@ final class KubeadmsOwn {
 
     /** The flags or fields that kubeadm never leaves out. */
     static Stream<String> always(String list) {
-        return Stream.of(Objects.requireNonNull(LISTS.get("always " + list), list).pattern().split("[| ]"));
+        return Stream.of(Objects.requireNonNull(LISTS.get("always " + list), list)
+                .pattern()
+                .split("[| ]"));
     }
 
     /** The fields of a document that somebody has chosen. */

@@ -90,7 +90,8 @@ public record NodeFiles(Seen seen) {
     public static SettingValues fieldSettings(JsonNode document) {
         var values = leaves("", document);
         var own = new HashSet<>(values.keySet());
-        own.removeAll(leaves("", JsonTrees.JSON.valueToTree(chosenFields(document))).keySet());
+        own.removeAll(
+                leaves("", JsonTrees.JSON.valueToTree(chosenFields(document))).keySet());
         var lacking = KubeadmsOwn.always("KubeletConfiguration")
                 .filter(name -> own.contains("syncFrequency") && !values.containsKey(name));
         return new SettingValues(values, own, lacking.collect(Collectors.toSet()));

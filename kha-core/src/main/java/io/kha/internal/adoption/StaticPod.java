@@ -96,21 +96,26 @@ public record StaticPod(String program, JsonNode spec) {
         var command = container.putArray("command");
         var flags = section.path("extraArgs");
         if (flags.isArray()) {
-            flags.forEach(flag -> command.add("--" + flag.path("name").asText() + "=" + flag.path("value").asText()));
+            flags.forEach(flag -> command.add(
+                    "--" + flag.path("name").asText() + "=" + flag.path("value").asText()));
         } else {
             KubeadmSettings.arguments(flags).forEach((name, value) -> command.add("--" + name + "=" + value));
         }
         for (var file : List.of("ca", "cert", "key")) {
             var path = configuration.at("/etcd/external/" + file + "File");
             var flag = "etcd-" + file + "file";
-            if (program.equals("kube-apiserver") && path.isTextual() && !KubeadmSettings.arguments(flags).containsKey(flag)) {
+            if (program.equals("kube-apiserver")
+                    && path.isTextual()
+                    && !KubeadmSettings.arguments(flags).containsKey(flag)) {
                 command.add("--" + flag + "=" + path.asText());
             }
         }
         container.set("env", section.path("extraEnvs"));
         container.set("volumeMounts", section.path("extraVolumes"));
         for (var volume : section.path("extraVolumes")) {
-            var added = spec.withArray("/volumes").addObject().put("name", volume.path("name").asText());
+            var added = spec.withArray("/volumes")
+                    .addObject()
+                    .put("name", volume.path("name").asText());
             added.putObject("hostPath").set("path", volume.path("hostPath"));
         }
         return new StaticPod(program, spec);
@@ -131,7 +136,8 @@ public record StaticPod(String program, JsonNode spec) {
         var own = new HashSet<String>();
         flags().forEach((flag, last) -> {
             var chosen = values(flag).stream()
-                    .filter(value -> !KubeadmsOwn.has(program, flag + "=" + value.replace(certificatesDir + "/", PkiFiles.FOLDER)))
+                    .filter(value -> !KubeadmsOwn.has(
+                            program, flag + "=" + value.replace(certificatesDir + "/", PkiFiles.FOLDER)))
                     .toList();
             values.put("--" + flag, chosen.isEmpty() ? last : String.join(" ", chosen));
             if (chosen.isEmpty()) {
@@ -145,12 +151,17 @@ public record StaticPod(String program, JsonNode spec) {
                 own.add(VOLUME + path);
             }
         }
-        container().path("env").forEach(it -> values.put(VARIABLE + it.path("name").asText(), it.path("value").asText()));
+        container()
+                .path("env")
+                .forEach(it -> values.put(
+                        VARIABLE + it.path("name").asText(), it.path("value").asText()));
         for (var kind : List.of("requests", "limits")) {
             for (var amount : container().path("resources").path(kind).properties()) {
                 var name = RESOURCES + kind + "." + amount.getKey();
                 values.put(name, amount.getValue().asText());
-                if (kind.equals("requests") && KubeadmsOwn.has(kind, program + " " + amount.getValue().asText())) {
+                if (kind.equals("requests")
+                        && KubeadmsOwn.has(
+                                kind, program + " " + amount.getValue().asText())) {
                     own.add(name);
                 }
             }

@@ -45,7 +45,8 @@ final class ChartCheck {
     private static void access(String where, Chart chart, Findings findings) {
         if (chart.usesPlainHttp() && !chart.repository().startsWith("oci://")) {
             findings.error(where + ".plainHttp", "plainHttp is only for a chart from an oci repository", "remove it");
-        } else if (chart.usesPlainHttp() && (chart.login().isPresent() || !chart.ca().isEmpty())) {
+        } else if (chart.usesPlainHttp()
+                && (chart.login().isPresent() || !chart.ca().isEmpty())) {
             findings.error(
                     where + ".plainHttp",
                     "login and ca need TLS",

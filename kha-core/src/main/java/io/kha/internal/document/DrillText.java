@@ -70,7 +70,8 @@ public final class DrillText {
     public static String of(DrillReport report) {
         var text = new StringBuilder("drill of " + report.cluster() + ": " + (report.passed() ? "passed" : "NOT passed")
                 + ", " + report.acts().size() + " parts in "
-                + Duration.between(report.began(), report.ended()).toMinutes() + " min\n" + wrapped(limits(report)) + "\n");
+                + Duration.between(report.began(), report.ended()).toMinutes() + " min\n" + wrapped(limits(report))
+                + "\n");
         var table = new TextTable().row("stopped", "on", "taken over by", "after", "API outage", "healthy again");
         for (var act : report.acts()) {
             add(act, table);

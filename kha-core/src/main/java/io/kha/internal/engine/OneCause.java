@@ -65,7 +65,9 @@ final class OneCause {
         var what = first.what()
                 + listed("; so these checks could not be made: ", told.hindered())
                 + listed("; this may also explain what these checks found: ", told.following());
-        return told.symptom().worded(what, first.remedy()).explaining(told.hindered().size() + told.following().size());
+        return told.symptom()
+                .worded(what, first.remedy())
+                .explaining(told.hindered().size() + told.following().size());
     }
 
     private static String listed(String before, Collection<String> all) {

@@ -107,7 +107,8 @@ final class Runner {
             turns.begin(view(null, cells));
         }
         if (failure.none()) {
-            var now = new LossSurvey(job, graph, facts, survey, view(null, cells)).of(plan.steps(), lateReads::unreadable);
+            var now = new LossSurvey(job, graph, facts, survey, view(null, cells))
+                    .of(plan.steps(), lateReads::unreadable);
             LossBounds.refusal(plan, now).ifPresent(failure::of);
         }
         if (failure.none() && !cancellation.isCancelled()) {

@@ -131,13 +131,16 @@ final class StatusReader {
     /** Whether the masters' kubeconfigs agree on another endpoint than the definition's. Other installers put the local apiserver there. */
     boolean hasNewEndpoint(Facts facts) {
         var servers = cluster.masters().stream()
-                .flatMap(master -> Stream.ofNullable(facts.find(master, Survey.ADMIN) instanceof FileState file ? file.secret() : null))
+                .flatMap(master -> Stream.ofNullable(
+                        facts.find(master, Survey.ADMIN) instanceof FileState file ? file.secret() : null))
                 .flatMap(kubeconfig -> Matches.of(SERVER, kubeconfig.revealText()))
                 .distinct()
                 .toList();
         return servers.size() == 1
                 && !servers.get(0).equalsIgnoreCase(cluster.endpoint().hostPort())
-                && !servers.get(0).matches("(localhost|127\\.0\\.0\\.1|\\[::1]):" + cluster.kubeadm().bindPort());
+                && !servers.get(0)
+                        .matches("(localhost|127\\.0\\.0\\.1|\\[::1]):"
+                                + cluster.kubeadm().bindPort());
     }
 
     private static void add(StatusPart part, Host host, Fleet fleet, ClusterStatus.Builder status) {

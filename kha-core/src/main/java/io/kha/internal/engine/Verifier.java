@@ -79,14 +79,17 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var live = status.status(fleet, facts);
         // Others may still name a leader that has just died.
         var leaders = StatusText.line(live.leaders().stream()
-                .filter(leader -> fleet.answering(cluster.hosts()).stream().map(Host::name).anyMatch(leader.hosts()::contains))
+                .filter(leader -> fleet.answering(cluster.hosts()).stream()
+                        .map(Host::name)
+                        .anyMatch(leader.hosts()::contains))
                 .toList());
         var clean = findings.symptoms().stream()
                 .map(found -> new Symptom(
                         facts.redactor().clean(found.finding()),
                         found.sign(),
                         "",
-                        found.brief().reworded(text -> Shown.visible(facts.redactor().clean(text)))))
+                        found.brief()
+                                .reworded(text -> Shown.visible(facts.redactor().clean(text)))))
                 .toList();
         var explained = explain.apply(clean);
         var causes = new RootCauses(
@@ -95,12 +98,15 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 Lists.concat(cluster.masters(), cluster.etcdMembers()),
                 asked.stream()
                         .filter(NeedsControlPlane::is)
-                        .collect(Collectors.toMap(Check::id, it -> it.hosts(cluster).contains(Fleet.API), Boolean::logicalAnd)));
+                        .collect(Collectors.toMap(
+                                Check::id, it -> it.hosts(cluster).contains(Fleet.API), Boolean::logicalAnd)));
         var shown = explained.stream().map(Symptom::finding).toList();
         // An endpoint that is not in use yet cannot fail.
         boolean moves = status.hasNewEndpoint(facts);
         var judged = clean.stream()
-                .map(it -> moves && it.finding().check().matches("endpoint/.*|api/endpoint") ? new Symptom(it.finding(), Symptom.Sign.DIFFERS) : it)
+                .map(it -> moves && it.finding().check().matches("endpoint/.*|api/endpoint")
+                        ? new Symptom(it.finding(), Symptom.Sign.DIFFERS)
+                        : it)
                 .toList();
         var verdict = Optional.of(Verdict.of(live, this::hasJoined, judged, shown));
         return new Report(new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict), shown);
@@ -124,11 +130,15 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 remedy + ", then verify again" + (canLeave ? Remedies.ifLost(cluster) : "")));
         if (api) {
             var next = remedy + "; " + Remedy.DIAGNOSE.in(cluster) + " collects the logs";
-            return symptom.root(Rank.COMPONENT, List.of(), cause.lines().findFirst().orElse(silence), next);
+            return symptom.root(
+                    Rank.COMPONENT, List.of(), cause.lines().findFirst().orElse(silence), next);
         }
-        var lost = "; if it is lost for good, move it to " + Remedy.LEAVING.in(cluster) + " and " + Remedy.APPLY.applied(cluster);
+        var lost = "; if it is lost for good, move it to " + Remedy.LEAVING.in(cluster) + " and "
+                + Remedy.APPLY.applied(cluster);
         return symptom.root(
-                Rank.SILENT, facts.refuses(host) ? silence : "the host does not answer", remedy + (canLeave ? lost : ""));
+                Rank.SILENT,
+                facts.refuses(host) ? silence : "the host does not answer",
+                remedy + (canLeave ? lost : ""));
     }
 
     private boolean hasJoined(String host) {

@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 public final class LastErrors {
     static final List<String> COMMAND = List.of("sh", "-c", Templates.text("last-errors"), "last-errors");
 
-    
     /** The kubelet waits up to five minutes before it starts a container again. */
     public static final Duration LATELY = Duration.ofMinutes(6);
 

@@ -58,7 +58,8 @@ public final class RootCauses {
                     .distinct()
                     .toList();
             lines.add("cause: " + (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + shortened(first.cause()));
-            lines.add("next: " + (first.next().length() > LONG ? "follow the remedy of the first error below" : first.next()));
+            lines.add("next: "
+                    + (first.next().length() > LONG ? "follow the remedy of the first error below" : first.next()));
         }
         Lists.grouped(shown, this::onAnyHost).forEach((common, equal) -> lines.add(line(common, equal)));
         return lines;
@@ -67,7 +68,8 @@ public final class RootCauses {
     private List<Symptom> folded(List<Finding> findings) {
         var ordered = findings.stream()
                 .map(finding -> known.getOrDefault(finding, new Symptom(finding)))
-                .sorted(Comparator.comparingInt(this::urgency).thenComparing(it -> it.brief().rank()))
+                .sorted(Comparator.comparingInt(this::urgency)
+                        .thenComparing(it -> it.brief().rank()))
                 .toList();
         var shown = new ArrayList<Symptom>();
         for (var symptom : ordered) {
@@ -108,9 +110,10 @@ public final class RootCauses {
             case COMPONENT -> there && other.is(Sign.NEEDS_QUORUM);
             // Units such as keepalived or an external etcd need no kubelet, so they fail for reasons of their own.
             case SETTING, RUNTIME, KUBELET ->
-                there && (stopped
-                        || dependent.getOrDefault(other.finding().check(), false)
-                        || cause.cause().equals(other.brief().cause()));
+                there
+                        && (stopped
+                                || dependent.getOrDefault(other.finding().check(), false)
+                                || cause.cause().equals(other.brief().cause()));
             default -> there && follows;
         };
     }

@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
  */
 public record Verdict(Health live, boolean faults, boolean differences, Set<Finding> judged) {
     /** Judges the symptoms, of which a report shows these findings. A host that has joined is not new, even if its Node is gone. */
-    public static Verdict of(ClusterStatus status, Predicate<String> joined, List<Symptom> symptoms, List<Finding> shown) {
+    public static Verdict of(
+            ClusterStatus status, Predicate<String> joined, List<Symptom> symptoms, List<Finding> shown) {
         var excused = new HashSet<>(unjoined(status));
         excused.removeIf(joined);
         status.hosts().stream().filter(HostStatus::outForRepair).forEach(host -> excused.add(host.name()));
@@ -35,7 +36,8 @@ public record Verdict(Health live, boolean faults, boolean differences, Set<Find
 
     /** The hosts of the definition that are known to have no Node, no apiserver and no vote in etcd. */
     public static Set<String> unjoined(ClusterStatus status) {
-        boolean listed = status.etcd().stream().anyMatch(member -> member.learner().isPresent());
+        boolean listed =
+                status.etcd().stream().anyMatch(member -> member.learner().isPresent());
         var voters = status.etcd().stream()
                 .filter(member -> !member.learner().orElse(listed))
                 .map(EtcdMemberStatus::name)

@@ -18,8 +18,7 @@ public record HostPortRules(Instant booted, Instant listed, String rules) {
     public static final String NAME = "host-ports";
 
     /** Ends with both times only if the runtime's network, which is the first file, has portmap, and all rules could be read. */
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             first=
             for file in "$1"/*; do
               case $file in *.conf | *.conflist | *.json) first=$file && break ;; esac
@@ -64,7 +63,8 @@ public record HostPortRules(Instant booted, Instant listed, String rules) {
 
     /** Early releases of the nftables backend match {@code th dport}, and name the protocol apart. */
     public boolean has(String protocol, long port) {
-        return Pattern.compile("\\b(th|" + Pattern.quote(protocol.toLowerCase(Locale.ROOT)) + ") (--)?dport " + port + " ")
+        return Pattern.compile(
+                        "\\b(th|" + Pattern.quote(protocol.toLowerCase(Locale.ROOT)) + ") (--)?dport " + port + " ")
                 .matcher(rules)
                 .find();
     }

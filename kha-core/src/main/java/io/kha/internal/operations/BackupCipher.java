@@ -41,7 +41,8 @@ final class BackupCipher {
         random.nextBytes(head);
         out.write(MAGIC);
         out.write(head);
-        return new CipherOutputStream(out, cipher(true, derived(backup.key().get().reveal(), head)));
+        return new CipherOutputStream(
+                out, cipher(true, derived(backup.key().get().reveal(), head)));
     }
 
     /** What is read counts only once the stream has been read to its end. */

@@ -62,7 +62,11 @@ public final class DeepVerification {
             deep.findings.error(PODS, "", "the checks with pods could not be made: " + e.getMessage(), AGAIN);
         }
         return new Report(
-                new CheckIds(Lists.concat(plain.checks(), ProbeFindings.CHECKS), CheckIds.causes(plain.checks()), CheckIds.leaders(plain.checks()), CheckIds.verdict(plain.checks())),
+                new CheckIds(
+                        Lists.concat(plain.checks(), ProbeFindings.CHECKS),
+                        CheckIds.causes(plain.checks()),
+                        CheckIds.leaders(plain.checks()),
+                        CheckIds.verdict(plain.checks())),
                 Lists.concat(plain.findings(), deep.findings.all()));
     }
 

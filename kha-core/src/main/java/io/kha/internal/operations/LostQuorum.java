@@ -37,8 +37,9 @@ final class LostQuorum {
                 .filter(follows.negate())
                 .map(symptom -> symptom.is(cause)
                         ? symptom.worded(
-                                symptom.finding().what() + more,
-                                symptom.finding().remedy()).explaining(count)
+                                        symptom.finding().what() + more,
+                                        symptom.finding().remedy())
+                                .explaining(count)
                         : symptom)
                 .toList();
     }

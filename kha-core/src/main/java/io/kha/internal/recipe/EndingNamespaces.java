@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 
 /** Namespaces that are being deleted take no objects. Only warnings, since one may be gone by the time of the apply. */
 final class EndingNamespaces {
-    private static final Read.Api TERMINATING = new Read.Api("/api/v1/namespaces?fieldSelector=status.phase%3DTerminating");
+    private static final Read.Api TERMINATING =
+            new Read.Api("/api/v1/namespaces?fieldSelector=status.phase%3DTerminating");
 
     private EndingNamespaces() {}
 
@@ -36,11 +37,13 @@ final class EndingNamespaces {
     private static List<Problem> warnings(Addon addon, Fleet now) {
         return ApiLists.items(now, TERMINATING).stream()
                 .filter(namespace -> Purge.usesNamespace(addon, ApiLists.name(namespace), now))
-                .map(namespace -> Problem.warning(
-                        "add-on " + addon.name(),
-                        "the namespace " + ApiLists.name(namespace)
-                                + " is Terminating, and the apply fails unless it is gone by then" + causes(namespace),
-                        "wait until it is gone; if it stays, repair or delete the APIService or the objects that its conditions name"))
+                .map(
+                        namespace -> Problem.warning(
+                                "add-on " + addon.name(),
+                                "the namespace " + ApiLists.name(namespace)
+                                        + " is Terminating, and the apply fails unless it is gone by then"
+                                        + causes(namespace),
+                                "wait until it is gone; if it stays, repair or delete the APIService or the objects that its conditions name"))
                 .toList();
     }
 

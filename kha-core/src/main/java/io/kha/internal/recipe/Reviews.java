@@ -84,7 +84,10 @@ public final class Reviews {
         // The others judge the definition's edits, which a renewal leaves pending.
         var reviews = new ArrayList<>(
                 RenewalRecipe.is(plan.recipe())
-                        ? List.of(new Review(Topic.REPAIR, FilesFirst::ofRenewal), new Review(Topic.FILES_OF_FLAGS, DriftReview::shadowed), new Review(Topic.DISRUPTION, Outages::warnings))
+                        ? List.of(
+                                new Review(Topic.REPAIR, FilesFirst::ofRenewal),
+                                new Review(Topic.FILES_OF_FLAGS, DriftReview::shadowed),
+                                new Review(Topic.DISRUPTION, Outages::warnings))
                         : OF_EVERY_PLAN);
         for (var placement : plan.recipe().placements()) {
             var step = placement.step();

@@ -43,7 +43,8 @@ public final class Kubeconfig {
         var shown = new Tree().set("client-certificate", file).set("client-key", file);
         var server = "https://" + cluster.endpoint().hostPort();
         // Scripts edit these values as kubeadm writes them, without quotes.
-        return Yaml.write(document("default-cluster", server, ca, "default-auth", shown)).replace("\"", "");
+        return Yaml.write(document("default-cluster", server, ca, "default-auth", shown))
+                .replace("\"", "");
     }
 
     /** The CA certificate in a kubeconfig, in PEM form; empty if there is none. */

@@ -85,7 +85,8 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief) {
     }
 
     public Symptom worded(String what, String remedy) {
-        return new Symptom(new Finding(finding.severity(), finding.check(), finding.host(), what, remedy), sign, cause, brief);
+        return new Symptom(
+                new Finding(finding.severity(), finding.check(), finding.host(), what, remedy), sign, cause, brief);
     }
 
     /** Marks this as a root cause, whose own words are short enough for the top of a report. */
@@ -98,7 +99,8 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief) {
     }
 
     public Symptom root(Rank rank, List<String> hosts, String what, String next) {
-        return new Symptom(finding, sign, cause, new Brief(rank, hosts, what, next, brief.detail(), brief.consequences()));
+        return new Symptom(
+                finding, sign, cause, new Brief(rank, hosts, what, next, brief.detail(), brief.consequences()));
     }
 
     /** Counts more consequences. */

@@ -29,7 +29,8 @@ class ScriptTextTest {
     void noStatusIsLostAndNoCallWaitsForever(String name) {
         var rules = Map.of(
                 "\\b(local|export) [^;\n]*=\"?\\$\\([^(]", "declare the variable first: this hides the status",
-                "\\b(edit|rewrite) \\S+ \"\\$\\(|\\broom .*\\$\\([^(]", "assign the output first: an argument has no status",
+                "\\b(edit|rewrite) \\S+ \"\\$\\(|\\broom .*\\$\\([^(]",
+                        "assign the output first: an argument has no status",
                 "^(?!.*timeout).*\\s(umount -|umount \"|umount;|kubectl --)", "give it a time limit",
                 "^ *sync *$", "name the files: this waits for every mount");
         rules.forEach((pattern, advice) -> {

@@ -100,7 +100,10 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                         .orElseGet(() -> "no member of etcd is healthy, so a backup could be out of date: "
                                 + SurvivingMembers.repair(fleet)
                                         .map(repair -> repair + "; or save a member's data as it is, with "
-                                                + Remedy.BACKUP_FROM.in(fleet, SurvivingMembers.of(fleet).get(0)))
+                                                + Remedy.BACKUP_FROM.in(
+                                                        fleet,
+                                                        SurvivingMembers.of(fleet)
+                                                                .get(0)))
                                         .orElseGet(() -> SurvivingMembers.recovery(fleet)))));
     }
 

@@ -62,7 +62,8 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
     /** Asks what the timer's program has printed on the host. */
     private static Sign sign(Seen seen, Fleet fleet) {
         var every = fleet.cluster().maintenance().snapshots().map(SnapshotTimer::every);
-        if (!runs(seen, fleet.cluster()) || !every.equals(SnapshotUnits.interval(seen.text(TimerFiles.UNITS + TIMER)))) {
+        if (!runs(seen, fleet.cluster())
+                || !every.equals(SnapshotUnits.interval(seen.text(TimerFiles.UNITS + TIMER)))) {
             return Sign.DIFFERS;
         }
         return seen.unit(SERVICE).active().equals("failed")

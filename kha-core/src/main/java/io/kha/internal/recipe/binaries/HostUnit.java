@@ -160,7 +160,9 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
 
     /** The texts that kha wrote last, as their digest on the host proves; none if the definition has changed them since. */
     public Map<String, String> written(Seen seen) {
-        var path = Matches.of(SENT, seen.text(program.unitPath())).findFirst().orElse(ProgramsPlaced.path(program, cluster, inventory));
+        var path = Matches.of(SENT, seen.text(program.unitPath()))
+                .findFirst()
+                .orElse(ProgramsPlaced.path(program, cluster, inventory));
         var service = wanted(path, seen, true);
         return seen.text(DigestDropIn.path(program.unit())).contains(service.digest()) ? service.files() : Map.of();
     }

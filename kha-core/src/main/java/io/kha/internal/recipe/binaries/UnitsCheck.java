@@ -41,11 +41,12 @@ public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
                     var follows = (UnitProgram.CONTROL_PLANE.contains(program) || program == UnitProgram.FLANNELD)
                             && (unit.isActive() || unit.active().equals("activating"));
                     findings.add(new Symptom(
-                            error(
-                                    host.name(),
-                                    program + " is " + state,
-                                    "read `journalctl -u " + program + "` on the host; an apply starts a stopped unit"),
-                            follows ? Sign.NEEDS_QUORUM : Sign.NONE)
+                                    error(
+                                            host.name(),
+                                            program + " is " + state,
+                                            "read `journalctl -u " + program
+                                                    + "` on the host; an apply starts a stopped unit"),
+                                    follows ? Sign.NEEDS_QUORUM : Sign.NONE)
                             .root(program == UnitProgram.KUBELET ? Rank.KUBELET : Rank.COMPONENT));
                 } else if (!unit.enabled().equals("enabled")) {
                     findings.add(new Symptom(

@@ -51,16 +51,17 @@ public final class ExpiredCertificates {
                                         + CertificatesCheck.renewal(cluster) + " first, then verify again")
                         : symptom);
         var what = expired.size() == 1 ? expired.get(0).what() : expired.size() + " certificates have expired";
-        var root = new Symptom(merged(), Sign.EXPIRED).root(Rank.CERTIFICATE, hosts, what, CertificatesCheck.renewal(cluster));
-        return Stream.concat(Stream.of(root), others)
-                .toList();
+        var root = new Symptom(merged(), Sign.EXPIRED)
+                .root(Rank.CERTIFICATE, hosts, what, CertificatesCheck.renewal(cluster));
+        return Stream.concat(Stream.of(root), others).toList();
     }
 
     public boolean mayCause(Symptom symptom) {
         return !symptom.is(Sign.EXPIRED)
                 && (central || hosts.contains(symptom.finding().host()))
                 && (dependent.test(symptom.finding())
-                        || (symptom.brief().rank() == Rank.KUBELET && hosts.contains(symptom.finding().host())));
+                        || (symptom.brief().rank() == Rank.KUBELET
+                                && hosts.contains(symptom.finding().host())));
     }
 
     private Finding merged() {

@@ -12,6 +12,7 @@ public interface Unrepaired {
 
     /** Whether the node's kubelet or apiserver would not come back from a restart. */
     default boolean stops(Host host, Fleet fleet) {
-        return files(host, fleet).stream().anyMatch(path -> !path.matches(".*/kube-(scheduler|controller-manager)\\.yaml"));
+        return files(host, fleet).stream()
+                .anyMatch(path -> !path.matches(".*/kube-(scheduler|controller-manager)\\.yaml"));
     }
 }

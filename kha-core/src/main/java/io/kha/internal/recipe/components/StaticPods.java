@@ -257,7 +257,8 @@ public record StaticPods(Cluster cluster) implements Components {
 
     /** kubeadm needs this file or an annotation that its upgrade removes. A host that was reverted to a snapshot has neither. */
     public static List<Op> withInstanceConfig(Seen seen, Cluster cluster) {
-        return Release.of(cluster).writesInstanceConfig() && !seen.file(INSTANCE_CONFIG).exists()
+        return Release.of(cluster).writesInstanceConfig()
+                        && !seen.file(INSTANCE_CONFIG).exists()
                 ? List.of(instanceConfig(cluster))
                 : List.of();
     }

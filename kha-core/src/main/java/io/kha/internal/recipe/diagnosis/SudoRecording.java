@@ -14,8 +14,7 @@ public final class SudoRecording {
     public static final String NAME = "sudo-recording";
 
     /** Lists the open files of each sudo above the script. That tells what is in force, whichever rule of sudoers says so. */
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             pid=$$
             while [ "${pid:-0}" -gt 1 ]; do
               ! grep -qsx 'sudo[.a-z]*' "/proc/$pid/comm" || readlink "/proc/$pid/fd/"*

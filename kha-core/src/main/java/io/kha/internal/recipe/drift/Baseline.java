@@ -65,7 +65,11 @@ record Baseline(
     /** A document of {@code kubeadm init} for the definition. */
     static JsonNode document(String kind, Fleet fleet) {
         var cluster = fleet.cluster();
-        return FleetCache.get(fleet, Baseline.class, () -> YamlTrees.read(KubeadmDocuments.init(cluster, cluster.masters().get(0), "")))
+        return FleetCache.get(
+                        fleet,
+                        Baseline.class,
+                        () -> YamlTrees.read(
+                                KubeadmDocuments.init(cluster, cluster.masters().get(0), "")))
                 .stream()
                 .filter(document -> document.path("kind").asText().equals(kind))
                 .findFirst()
@@ -75,7 +79,8 @@ record Baseline(
     /** The names of the settings that were changed by hand, and that the source lacks. */
     Set<String> edits(SettingValues file, Source source, Predicate<String> explained) {
         // Without notes no step sees that the definition has changed, so an upgrade goes by the ConfigMap alone.
-        var next = inForce.isEmpty() && source == Source.CONFIG_MAP ? stored.get().orElse(defined) : defined;
+        var next =
+                inForce.isEmpty() && source == Source.CONFIG_MAP ? stored.get().orElse(defined) : defined;
         var names = differences(file, next);
         inForce.ifPresent(given -> names.retainAll(differences(file, given)));
         names.removeIf(explained.or(file::isUnnoted));
@@ -86,7 +91,9 @@ record Baseline(
             }
             // What the ConfigMap lacks too, kubeadm has dropped itself.
             names.removeIf(name -> !others.get().contains(name)
-                    && (source != Source.DEFINITION || inForce.isEmpty() || !file.values().containsKey(name)));
+                    && (source != Source.DEFINITION
+                            || inForce.isEmpty()
+                            || !file.values().containsKey(name)));
         }
         return names;
     }
@@ -97,7 +104,8 @@ record Baseline(
             var has = file.values().get(name);
             // kubeadm takes most fields of the kubelet that are zero for unset.
             var unset = value.matches("|0s?|false") && !name.matches("(--|the |failSwapOn|featureGates).*");
-            if ((has != null && same(has, value)) || (unset && (has == null || file.own().contains(name)))) {
+            if ((has != null && same(has, value))
+                    || (unset && (has == null || file.own().contains(name)))) {
                 names.remove(name);
             }
         });
@@ -112,13 +120,14 @@ record Baseline(
     private static Stream<BigDecimal> numbers(String text) {
         var nanos = TIME.matcher(TIME.matcher(text).replaceAll("").isEmpty() ? text : "")
                 .results()
-                .map(part -> new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(
-                        switch (part.group(2)) {
-                            case "h" -> 3600e9;
-                            case "m" -> 60e9;
-                            case "s" -> 1e9;
-                            default -> 1e6;
-                        })))
+                .map(part -> new BigDecimal(part.group(1))
+                        .multiply(BigDecimal.valueOf(
+                                switch (part.group(2)) {
+                                    case "h" -> 3600e9;
+                                    case "m" -> 60e9;
+                                    case "s" -> 1e9;
+                                    default -> 1e6;
+                                })))
                 .reduce(BigDecimal::add);
         return Stream.concat(Quantities.amount(text).stream(), nanos.stream());
     }

@@ -42,9 +42,19 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
     @Override
     public List<Read<?>> reads(Scope scope) {
         var forReview = new KubeletOverrides().reads(scope);
-        var reads = Lists.<Read<?>>with(Lists.concat(Roles.reads(), forReview), NodeFilesWhole.FILES, new Read.Unit(Names.KUBELET), Read.text(NodeFile.CONFIG));
+        var reads = Lists.<Read<?>>with(
+                Lists.concat(Roles.reads(), forReview),
+                NodeFilesWhole.FILES,
+                new Read.Unit(Names.KUBELET),
+                Read.text(NodeFile.CONFIG));
         return scope.cluster().runtime().engine() == Engine.CONTAINERD
-                ? Lists.with(reads, Read.text(TOML), Read.text(Notes.CONTAINERD), RuntimeCheck.CONTAINERD, Read.file(PODS), Read.file(PODS + ".slice"))
+                ? Lists.with(
+                        reads,
+                        Read.text(TOML),
+                        Read.text(Notes.CONTAINERD),
+                        RuntimeCheck.CONTAINERD,
+                        Read.file(PODS),
+                        Read.file(PODS + ".slice"))
                 : reads;
     }
 
@@ -52,7 +62,8 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
     public static boolean lacksKubeconfig(Seen seen, Cluster cluster) {
         return !NodeFile.of(seen, cluster).isEmpty()
                 && seen.get(Roles.KUBELET).size() == 0
-                && (seen.get(Roles.KUBELET).exists() || seen.unit(Names.KUBELET).active().startsWith("activ"))
+                && (seen.get(Roles.KUBELET).exists()
+                        || seen.unit(Names.KUBELET).active().startsWith("activ"))
                 && LostFiles.listed(seen, "whole").contains(NodeFile.CLIENT);
     }
 
@@ -103,10 +114,15 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
                     .findFirst();
             ca.ifPresent(pem -> ops.addAll(List.of(
                     NodeBack.AWAITED.begin(),
-                    NeededOps.written(Roles.KUBELET.path(), "0600", Content.of(Kubeconfig.ofKubelet(cluster, pem, NodeFile.CLIENT))),
+                    NeededOps.written(
+                            Roles.KUBELET.path(),
+                            "0600",
+                            Content.of(Kubeconfig.ofKubelet(cluster, pem, NodeFile.CLIENT))),
                     new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART_NO_WAIT))));
         }
-        var paths = Lists.only(Op.WriteFile.class, ops).stream().map(Op.WriteFile::path).filter(path -> path.startsWith("/etc/"));
+        var paths = Lists.only(Op.WriteFile.class, ops).stream()
+                .map(Op.WriteFile::path)
+                .filter(path -> path.startsWith("/etc/"));
         return Decision.of("missing: " + Lists.few(paths.toList()), ops);
     }
 }

@@ -23,7 +23,9 @@ import java.util.stream.Stream;
 
 /** Finds kubeconfigs that lead elsewhere, and certificates from another CA. No key leaves the host. */
 final class Credentials implements Comparison {
-    static final Read.Command FIELDS = Read.passing("bash", "-c",
+    static final Read.Command FIELDS = Read.passing(
+            "bash",
+            "-c",
             "grep -sHoE \"$1\" /etc/kubernetes/{admin,controller-manager,scheduler,kubelet}.conf; [ $? -le 2 ]",
             "kubeconfig-fields",
             "^ +((server|certificate-authority-data|client-certificate): [^ @]+|insecure-skip-tls-verify: true|proxy-url:)");
@@ -49,14 +51,16 @@ final class Credentials implements Comparison {
         if (!NodeFile.areKnown(fleet.cluster()) || RotationNote.underWay(fleet).isPresent()) {
             return all;
         }
-        seen.get(FIELDS).out().lines()
-                .map(line -> line.split(": *", 3))
-                .forEach(words -> edit(words[1], words[2].replaceAll("[\"']", ""), seen, fleet)
-                        .ifPresent(what -> all.add(new Drift(words[0], Drift.Kind.EDITED, what, REMEDY))));
+        seen.get(FIELDS).out().lines().map(line -> line.split(": *", 3)).forEach(words -> edit(
+                        words[1], words[2].replaceAll("[\"']", ""), seen, fleet)
+                .ifPresent(what -> all.add(new Drift(words[0], Drift.Kind.EDITED, what, REMEDY))));
         for (var file : NodeFile.of(seen, fleet.cluster())) {
             if (file.kind() != NodeFile.Kind.SHARED && file.kind() != NodeFile.Kind.KUBELET && isStale(file, seen)) {
-                all.add(new Drift(file.path(), Drift.Kind.BROKEN,
-                        "has a certificate that the cluster's CA has not signed", REMEDY));
+                all.add(new Drift(
+                        file.path(),
+                        Drift.Kind.BROKEN,
+                        "has a certificate that the cluster's CA has not signed",
+                        REMEDY));
             }
         }
         return all;
@@ -65,13 +69,18 @@ final class Credentials implements Comparison {
     private static Optional<String> edit(String key, String value, Seen seen, Fleet fleet) {
         return switch (key) {
             case "client-certificate" -> Optional.empty();
-            case "server" -> Optional.of("has the server " + value + ", which is neither the endpoint nor a master")
-                    .filter(any -> !isServer(value, fleet.cluster()) && OwnFiles.applied(seen, fleet).isPresent());
+            case "server" ->
+                Optional.of("has the server " + value + ", which is neither the endpoint nor a master")
+                        .filter(any -> !isServer(value, fleet.cluster())
+                                && OwnFiles.applied(seen, fleet).isPresent());
             case "certificate-authority-data" -> {
                 var own = certificates(seen.get(CAS.get(0)));
                 // A CA's certificate may have been extended with the same key.
-                boolean trusts = certificates(Kubeconfig.authority(Secret.of(key + ": " + value)).orElse("")).stream()
-                        .anyMatch(ca -> own.stream().anyMatch(it -> it.getPublicKey().equals(ca.getPublicKey()) || signed(ca, it)));
+                boolean trusts = certificates(Kubeconfig.authority(Secret.of(key + ": " + value))
+                                .orElse(""))
+                        .stream()
+                        .anyMatch(ca -> own.stream()
+                                .anyMatch(it -> it.getPublicKey().equals(ca.getPublicKey()) || signed(ca, it)));
                 yield Optional.of("trusts another CA than " + NodeFile.CA).filter(any -> !own.isEmpty() && !trusts);
             }
             default -> Optional.of("has " + key + ", which kubeadm does not write");
@@ -88,7 +97,8 @@ final class Credentials implements Comparison {
     /** Judges the certificates that are read for their expiry. */
     private static boolean isStale(NodeFile file, Seen seen) {
         var chain = certificates(Known.orElse(() -> seen.get(new Read.Certificates(file.path())), ""));
-        var cas = certificates(seen.get(CAS.get(file.name().contains("etcd") ? 2 : file.name().contains("proxy") ? 1 : 0)));
+        var cas = certificates(
+                seen.get(CAS.get(file.name().contains("etcd") ? 2 : file.name().contains("proxy") ? 1 : 0)));
         return chain.size() == 1 && !cas.isEmpty() && cas.stream().noneMatch(ca -> signed(ca, chain.get(0)));
     }
 

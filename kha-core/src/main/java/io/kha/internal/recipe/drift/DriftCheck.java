@@ -17,14 +17,23 @@ import java.util.stream.Stream;
 
 /** Reports the files of nodes that are missing, edited by hand, or not in force. */
 public final class DriftCheck extends NamedCheck {
-    private static final List<Comparison> COMPARISONS = List.of(new LostFiles(), new RuntimeConfig(), new Credentials(), new RunningFlags(), new OwnFiles(), new EditsByHand(), new KubeletOverrides());
+    private static final List<Comparison> COMPARISONS = List.of(
+            new LostFiles(),
+            new RuntimeConfig(),
+            new Credentials(),
+            new RunningFlags(),
+            new OwnFiles(),
+            new EditsByHand(),
+            new KubeletOverrides());
 
     public DriftCheck() {
         super("node/drift", DriftCheck::checked);
     }
 
     static List<Host> checked(Cluster cluster) {
-        return Stream.concat(Where.nodes(cluster).stream(), cluster.etcdMembers().stream().filter(host -> OwnFiles.hasEtcdUnit(host, cluster)))
+        return Stream.concat(
+                        Where.nodes(cluster).stream(),
+                        cluster.etcdMembers().stream().filter(host -> OwnFiles.hasEtcdUnit(host, cluster)))
                 .distinct()
                 .toList();
     }
@@ -45,8 +54,11 @@ public final class DriftCheck extends NamedCheck {
         var found = new ArrayList<Symptom>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
             var seen = fleet.seen(host);
-            if (!Where.isNode(fleet.cluster(), host) || Roles.isNode(seen) || ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
-                comparisons(host, fleet.cluster()).forEach(each -> each.drift(seen, fleet).forEach(drift -> found.add(symptom(host.name(), drift))));
+            if (!Where.isNode(fleet.cluster(), host)
+                    || Roles.isNode(seen)
+                    || ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
+                comparisons(host, fleet.cluster()).forEach(each -> each.drift(seen, fleet)
+                        .forEach(drift -> found.add(symptom(host.name(), drift))));
             }
         }
         return Symptom.findings(found);

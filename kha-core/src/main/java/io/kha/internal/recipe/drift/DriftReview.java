@@ -30,7 +30,8 @@ public final class DriftReview {
             var ops = steps.getOrDefault(node.name(), List.of()).stream()
                     .flatMap(step -> plan.ops().apply(step).stream())
                     .toList();
-            if (!steps.isEmpty() && Known.orElse(() -> !Where.isNode(plan.fleet().cluster(), node) || Roles.isNode(seen), false)) {
+            if (!steps.isEmpty()
+                    && Known.orElse(() -> !Where.isNode(plan.fleet().cluster(), node) || Roles.isNode(seen), false)) {
                 all.addAll(Known.orElse(() -> problems.apply(seen, ops).toList(), List.<Problem>of()));
             }
         }
@@ -46,7 +47,8 @@ public final class DriftReview {
 
     private static boolean changes(String pod, List<Op> ops) {
         return !HostScript.subjects("upgrade", ops).isEmpty()
-                || (pod.equals("etcd") && !HostScript.subjects("rotate-etcd", ops).isEmpty())
+                || (pod.equals("etcd")
+                        && !HostScript.subjects("rotate-etcd", ops).isEmpty())
                 || Lists.only(Op.Exec.class, ops).stream()
                         .flatMap(exec -> HostScript.effect(exec).stream())
                         .anyMatch(effect -> effect.startsWith("restart ") && effect.contains(pod));
@@ -55,13 +57,19 @@ public final class DriftReview {
     public static List<Problem> edited(Reviewer.Draft plan) {
         return each(plan, (seen, ops) -> {
             var host = seen.host().name();
-            var written = Lists.only(Op.WriteFile.class, ops).stream().map(Op.WriteFile::path).toList();
+            var written = Lists.only(Op.WriteFile.class, ops).stream()
+                    .map(Op.WriteFile::path)
+                    .toList();
             var own = written.isEmpty() ? List.<Drift>of() : new OwnFiles().drift(seen, plan.fleet());
             return Stream.concat(
                     own.stream()
-                            .filter(it -> written.contains(it.path()) && !seen.text(it.path()).isEmpty())
-                            .map(it -> Problem.warning(host, it.sentence() + ", and this plan overwrites it",
-                                    "if you need what the diff removes, put it into the definition or a drop-in of your own first")),
+                            .filter(it -> written.contains(it.path())
+                                    && !seen.text(it.path()).isEmpty())
+                            .map(
+                                    it -> Problem.warning(
+                                            host,
+                                            it.sentence() + ", and this plan overwrites it",
+                                            "if you need what the diff removes, put it into the definition or a drop-in of your own first")),
                     Known.orElse(() -> lasting(seen, plan.fleet()), List.<Drift>of()).stream()
                             .map(it -> Problem.warning(host, it.sentence(), it.remedy())));
         });
@@ -71,7 +79,9 @@ public final class DriftReview {
     private static List<Drift> lasting(Seen seen, Fleet fleet) {
         return Lists.concat(
                 new Credentials().drift(seen, fleet),
-                Patches.TARGETS.stream().flatMap(pod -> RunningFlags.unreadable(pod, seen).stream()).toList(),
+                Patches.TARGETS.stream()
+                        .flatMap(pod -> RunningFlags.unreadable(pod, seen).stream())
+                        .toList(),
                 Known.orElse(() -> new KubeletOverrides().drift(seen, fleet), List.<Drift>of()));
     }
 }

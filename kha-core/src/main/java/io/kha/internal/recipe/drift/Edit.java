@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  * @param keptBy the part of a definition that has the same effect, without secrets; empty if there is none
  */
 record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy) {
-    private static final Pattern PLAIN = Pattern.compile("(?!(?i:y|n|yes|no|on|off|true|false|null)$)[A-Za-z/][\\w./-]*");
+    private static final Pattern PLAIN =
+            Pattern.compile("(?!(?i:y|n|yes|no|on|off|true|false|null)$)[A-Za-z/][\\w./-]*");
 
     /** A value below these keys. */
     static JsonNode below(Object value, String... keys) {
@@ -33,7 +34,9 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
         if (node.isArray()) {
             return Lists.stream(node).map(Edit::line).collect(Collectors.joining(", ", "[", "]"));
         }
-        return node.isObject() ? "{" + fields(node) + "}" : PLAIN.matcher(node.asText()).matches() ? node.asText() : node.toString();
+        return node.isObject()
+                ? "{" + fields(node) + "}"
+                : PLAIN.matcher(node.asText()).matches() ? node.asText() : node.toString();
     }
 
     private static String fields(JsonNode node) {
@@ -51,6 +54,9 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
                 .map(yaml -> "to keep it, " + Remedy.MERGE_SETTINGS.in(fleet, yaml)
                         + (yaml.contains(SecretRule.MASK) ? " with the file's value for the asterisks" : "")
                         + ", and apply that before any other change")
-                .orElse(removed ? "to keep that, take it out of the definition if it is there" : "no setting of the definition can keep it");
+                .orElse(
+                        removed
+                                ? "to keep that, take it out of the definition if it is there"
+                                : "no setting of the definition can keep it");
     }
 }

@@ -33,7 +33,8 @@ final class EditsByHand implements Comparison {
         var reads = new ArrayList<Read<?>>(List.of(NodeFiles.KUBELET, NodeFiles.FLAGS));
         reads.addAll(Pending.DOCUMENTS);
         reads.addAll(SettingNotes.reads(scope));
-        SettingNotes.groups(scope.host(), scope.cluster()).forEach(group -> reads.add(Unfinished.of(group).read()));
+        SettingNotes.groups(scope.host(), scope.cluster())
+                .forEach(group -> reads.add(Unfinished.of(group).read()));
         return scope.cluster().masters().contains(scope.host())
                 ? Lists.concat(reads, Pending.MANIFESTS, StackedFlags.READS, List.of(ServingCertificate.FILE))
                 : reads;
@@ -41,11 +42,14 @@ final class EditsByHand implements Comparison {
 
     /** Those in the manifests and in the kubelet's configuration. */
     static List<Edit> inDocuments(Baseline.Source source, Seen seen, Fleet fleet) {
-        return Lists.concat(inManifests(Patches.TARGETS, source, seen, fleet), new KubeletEdits(seen, fleet).fields(source));
+        return Lists.concat(
+                inManifests(Patches.TARGETS, source, seen, fleet), new KubeletEdits(seen, fleet).fields(source));
     }
 
     static List<Edit> inManifests(List<String> programs, Baseline.Source source, Seen seen, Fleet fleet) {
-        return programs.stream().flatMap(program -> ManifestEdits.of(program, source, seen, fleet).stream()).toList();
+        return programs.stream()
+                .flatMap(program -> ManifestEdits.of(program, source, seen, fleet).stream())
+                .toList();
     }
 
     @Override
@@ -53,8 +57,12 @@ final class EditsByHand implements Comparison {
         if (!areCompared(seen.host(), fleet.cluster())) {
             return List.of();
         }
-        return Lists.concat(inDocuments(Baseline.Source.ANY, seen, fleet), new KubeletEdits(seen, fleet).flags()).stream()
-                .map(edit -> new Drift(edit.path(), Drift.Kind.EDITED, "is edited: " + edit.name() + " " + edit.verb(),
+        return Lists.concat(inDocuments(Baseline.Source.ANY, seen, fleet), new KubeletEdits(seen, fleet).flags())
+                .stream()
+                .map(edit -> new Drift(
+                        edit.path(),
+                        Drift.Kind.EDITED,
+                        "is edited: " + edit.name() + " " + edit.verb(),
                         edit.howToKeep(fleet) + "; otherwise undo the edit in the file"))
                 .toList();
     }

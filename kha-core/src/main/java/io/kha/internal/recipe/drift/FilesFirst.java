@@ -28,8 +28,9 @@ public final class FilesFirst {
     /** These decide by the nodes as they are before the plan, or do not wait for their repair. */
     private static final List<StepId> LATER = List.of(StepId.STACKED_FLAGS, StepId.SETTINGS_KUBELET_CERTIFICATE);
 
-    public static final Unrepaired LOST = (host, fleet) ->
-            Known.asked(() -> lost(PlannedFleet.advisory(fleet).seen(host), fleet.cluster())).orElse(List.of());
+    public static final Unrepaired LOST =
+            (host, fleet) -> Known.asked(() -> lost(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()))
+                    .orElse(List.of());
 
     private FilesFirst() {}
 
@@ -37,12 +38,18 @@ public final class FilesFirst {
     public static List<Problem> ofRenewal(Reviewer.Draft plan) {
         var fleet = plan.fleet();
         var masters = fleet.cluster().masters();
-        var stopped = fleet.answering(Where.nodes(fleet.cluster())).stream().filter(host -> LOST.stops(host, fleet)).toList();
+        var stopped = fleet.answering(Where.nodes(fleet.cluster())).stream()
+                .filter(host -> LOST.stops(host, fleet))
+                .toList();
         boolean serves = 2 * stopped.stream().filter(masters::contains).count() < masters.size();
         return stopped.stream()
-                .map(host -> new Problem(serves ? Problem.Severity.WARNING : Problem.Severity.ERROR, host.name(),
-                        host.name() + " lacks " + Lists.few(LOST.files(host, fleet)) + ", so its renewal cannot be completed",
-                        "apply " + Remedy.NEW_PLAN.in(fleet) + ", which writes lost files and renews certificates, even expired ones"))
+                .map(host -> new Problem(
+                        serves ? Problem.Severity.WARNING : Problem.Severity.ERROR,
+                        host.name(),
+                        host.name() + " lacks " + Lists.few(LOST.files(host, fleet))
+                                + ", so its renewal cannot be completed",
+                        "apply " + Remedy.NEW_PLAN.in(fleet)
+                                + ", which writes lost files and renews certificates, even expired ones"))
                 .toList();
     }
 
@@ -62,18 +69,31 @@ public final class FilesFirst {
             var severity = fleet.cluster().masters().contains(host) ? Problem.Severity.ERROR : Problem.Severity.WARNING;
             var what = host.name() + " lacks " + Lists.few(lost);
             if (Lists.only(FilesRewritten.class, steps).isEmpty()) {
-                problems.add(new Problem(severity, host.name(), what, "first apply " + Remedy.NEW_PLAN.in(fleet) + ", which writes lost files"));
+                problems.add(new Problem(
+                        severity,
+                        host.name(),
+                        what,
+                        "first apply " + Remedy.NEW_PLAN.in(fleet) + ", which writes lost files"));
                 continue;
             }
-            var stopsApi = Stream.of(Apiservers.MANIFEST.path(), NodeFile.CONFIG, Roles.KUBELET.path()).anyMatch(lost::contains);
+            var stopsApi = Stream.of(Apiservers.MANIFEST.path(), NodeFile.CONFIG, Roles.KUBELET.path())
+                    .anyMatch(lost::contains);
             if (stopsApi && Known.orElse(() -> Pending.upgrade(fleet) && !Pending.hasBegun(fleet), false)) {
-                problems.add(new Problem(severity, host.name(), what, "apply the running version first, which writes lost files"));
+                problems.add(new Problem(
+                        severity, host.name(), what, "apply the running version first, which writes lost files"));
             }
             var kubeconfig = lost.contains(Roles.KUBELET.path());
             plan.steps().stream()
                     .filter(step -> LATER.stream().anyMatch(id -> id.is(step))
-                            || (kubeconfig && (StepId.DRAINS_PACED.is(step) || !HostScript.subjects("drain", plan.ops().apply(step)).isEmpty())))
-                    .forEach(step -> plan.postpone(step.id(), what + ", which this plan writes first", "then apply " + Remedy.NEW_PLAN.in(fleet)));
+                            || (kubeconfig
+                                    && (StepId.DRAINS_PACED.is(step)
+                                            || !HostScript.subjects(
+                                                            "drain", plan.ops().apply(step))
+                                                    .isEmpty())))
+                    .forEach(step -> plan.postpone(
+                            step.id(),
+                            what + ", which this plan writes first",
+                            "then apply " + Remedy.NEW_PLAN.in(fleet)));
         }
         return problems;
     }
@@ -81,7 +101,8 @@ public final class FilesFirst {
     /** The files without which a program does not run, except those that come back from the copy of an interrupted kubeadm. */
     private static List<String> lost(Seen seen, Cluster cluster) {
         var paths = NodeFile.of(seen, cluster).stream()
-                .filter(file -> file.kind() == NodeFile.Kind.MANIFEST || file.path().equals(NodeFile.CONFIG))
+                .filter(file ->
+                        file.kind() == NodeFile.Kind.MANIFEST || file.path().equals(NodeFile.CONFIG))
                 .map(NodeFile::path)
                 .toList();
         var whole = paths.isEmpty() ? List.<String>of() : LostFiles.listed(seen, "whole");

@@ -70,7 +70,8 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = Lists.concat(LostFiles.READS, new Credentials().reads(scope), List.of(Read.file(StaticPods.INSTANCE_CONFIG)));
+        var reads = Lists.concat(
+                LostFiles.READS, new Credentials().reads(scope), List.of(Read.file(StaticPods.INSTANCE_CONFIG)));
         return scope.cluster().holdsVersion(scope.host()) ? Lists.with(reads, KubernetesPresent.KUBELET) : reads;
     }
 
@@ -80,8 +81,10 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         var lost = LostFiles.on(now, fleet.cluster());
         LiveObjects.ask(lost.stream().map(file -> Read.file(file.path())).toList(), now);
         return lost.stream()
-                .filter(file -> file.kind() != NodeFile.Kind.SHARED && seen.file(file.path()).equals(now.file(file.path())))
-                .filter(file -> !(file.path().equals(NodeFile.CLIENT) && now.file(file.path()).exists()))
+                .filter(file -> file.kind() != NodeFile.Kind.SHARED
+                        && seen.file(file.path()).equals(now.file(file.path())))
+                .filter(file -> !(file.path().equals(NodeFile.CLIENT)
+                        && now.file(file.path()).exists()))
                 .filter(file -> !(restoring && file.name().equals("etcd") && !EtcdData.exists(now, fleet.cluster())))
                 .toList();
     }
@@ -112,7 +115,8 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         }
         var changed = phases.contains(Roles.ADMIN.path()) ? List.of(Roles.ADMIN) : List.<Read.File>of();
         ops.add(script.with(phases).attached(Duration.ofMinutes(5), ApiLists.disturbedAnd(changed)));
-        return Decision.change("missing or damaged: " + lost.stream().map(NodeFile::path).collect(Collectors.joining(", ")), ops);
+        return Decision.change(
+                "missing or damaged: " + lost.stream().map(NodeFile::path).collect(Collectors.joining(", ")), ops);
     }
 
     /** The definition with the version that the master runs: a repair must not upgrade it. */
@@ -140,11 +144,19 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         var inForce = SettingNotes.inForce(SettingGroup.APISERVER, seen, fleet)
                 .orElseGet(() -> SettingNotes.wanted(SettingGroup.APISERVER, seen.host(), fleet));
         var search = new Read.Command(
-                List.of("grep", "-raqE", "k8s:enc:(aescbc|aesgcm|secretbox|kms):v[12]:", EtcdFolder.path(cluster) + "/snap"),
-                Duration.ofMinutes(2), true);
+                List.of(
+                        "grep",
+                        "-raqE",
+                        "k8s:enc:(aescbc|aesgcm|secretbox|kms):v[12]:",
+                        EtcdFolder.path(cluster) + "/snap"),
+                Duration.ofMinutes(2),
+                true);
         return inForce.stream().noneMatch(line -> line.contains(EncryptionConfig.FLAG))
-                && masters(fleet).allMatch(it -> StaticPod.of(it, "kube-apiserver").flags().isEmpty())
-                && fleet.answering(cluster.etcdMembers()).stream().anyMatch(it -> fleet.seen(it).get(search).ok());
+                && masters(fleet)
+                        .allMatch(
+                                it -> StaticPod.of(it, "kube-apiserver").flags().isEmpty())
+                && fleet.answering(cluster.etcdMembers()).stream()
+                        .anyMatch(it -> fleet.seen(it).get(search).ok());
     }
 
     private static Stream<Seen> masters(Fleet fleet) {
@@ -164,19 +176,29 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         if (file.path().equals(Apiservers.MANIFEST.path()) && onlyEtcdShowsEncryption(seen, fleet)) {
             // The flag is new to the definition, but not to the cluster, so it is no pending setting.
             if (!cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(EncryptionConfig.FLAG)) {
-                return refused.apply("a new one could not read Secrets: etcd's database has encrypted values",
-                        "add --" + EncryptionConfig.FLAG + " with the file that the apiserver used, and its volume, to the definition;"
+                return refused.apply(
+                        "a new one could not read Secrets: etcd's database has encrypted values",
+                        "add --" + EncryptionConfig.FLAG
+                                + " with the file that the apiserver used, and its volume, to the definition;"
                                 + " or put a copy of the manifest back");
             }
         } else if (!restoring && hasPendingSettings(file, seen, fleet)) {
-            return refused.apply("the definition changes its settings", "first apply the definition without that change");
+            return refused.apply(
+                    "the definition changes its settings", "first apply the definition without that change");
         }
         if (file.kind() == NodeFile.Kind.MANIFEST
-                && (file.name().equals("etcd") ? seen.get(Pending.UPGRADE.read()).exists()
-                        : Pending.imageVersions(seen).findAny().isEmpty() && masters(fleet).flatMap(Pending::imageVersions)
-                                .anyMatch(it -> !it.equals(running(seen, fleet).kubernetes().toString())))) {
-            return refused.apply("an upgrade has not ended, so its version is unknown",
-                    copy + "; or take it from kubeadm's newest folder in /etc/kubernetes/tmp, if that has the version that ran last");
+                && (file.name().equals("etcd")
+                        ? seen.get(Pending.UPGRADE.read()).exists()
+                        : Pending.imageVersions(seen).findAny().isEmpty()
+                                && masters(fleet)
+                                        .flatMap(Pending::imageVersions)
+                                        .anyMatch(it -> !it.equals(running(seen, fleet)
+                                                .kubernetes()
+                                                .toString())))) {
+            return refused.apply(
+                    "an upgrade has not ended, so its version is unknown",
+                    copy
+                            + "; or take it from kubeadm's newest folder in /etc/kubernetes/tmp, if that has the version that ran last");
         }
         if (file.name().equals("etcd")) {
             // Without its data, the member of a new manifest would found an empty cluster.
@@ -185,25 +207,35 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 return Optional.of(trouble.get());
             }
             var minor = Release.of(running(seen, fleet)).stackedEtcd();
-            if (masters(fleet).flatMap(it -> Matches.of(ETCD_MINOR, it.text(file.path()))).anyMatch(it -> !it.equals(minor))) {
-                return refused.apply("kubeadm would write it with etcd " + minor + ", which another member does not run", copy);
+            if (masters(fleet)
+                    .flatMap(it -> Matches.of(ETCD_MINOR, it.text(file.path())))
+                    .anyMatch(it -> !it.equals(minor))) {
+                return refused.apply(
+                        "kubeadm would write it with etcd " + minor + ", which another member does not run", copy);
             }
         }
         if (file.path().equals(Apiservers.MANIFEST.path())
-                && !KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.APISERVER).containsKey(EncryptionConfig.FLAG)
-                && masters(fleet).anyMatch(it -> StaticPod.of(it, file.name()).flags().containsKey(EncryptionConfig.FLAG))) {
-            return refused.apply("a new one could not read Secrets: the definition lacks --" + EncryptionConfig.FLAG, copy);
+                && !KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.APISERVER)
+                        .containsKey(EncryptionConfig.FLAG)
+                && masters(fleet)
+                        .anyMatch(it -> StaticPod.of(it, file.name()).flags().containsKey(EncryptionConfig.FLAG))) {
+            return refused.apply(
+                    "a new one could not read Secrets: the definition lacks --" + EncryptionConfig.FLAG, copy);
         }
         return file.path().equals(NodeFile.CONFIG) && otherConfig(fleet).isEmpty()
-                ? refused.apply("no other node has it", "on one node, write into it the key `kubelet` of the ConfigMap kubelet-config in kube-system,"
-                        + " and plan again; without an API, run `kubeadm init phase kubelet-start --config " + Names.INIT_DOCUMENT + "` on the first master")
+                ? refused.apply(
+                        "no other node has it",
+                        "on one node, write into it the key `kubelet` of the ConfigMap kubelet-config in kube-system,"
+                                + " and plan again; without an API, run `kubeadm init phase kubelet-start --config "
+                                + Names.INIT_DOCUMENT + "` on the first master")
                 : Optional.empty();
     }
 
     private static Optional<String> otherConfig(Fleet fleet) {
         return fleet.answering(Where.nodes(fleet.cluster())).stream()
                 .map(PlannedFleet.advisory(fleet)::seen)
-                .filter(node -> Roles.isNode(node) && LostFiles.listed(node, "whole").contains(NodeFile.CONFIG))
+                .filter(node ->
+                        Roles.isNode(node) && LostFiles.listed(node, "whole").contains(NodeFile.CONFIG))
                 .map(node -> node.text(NodeFile.CONFIG))
                 .findFirst();
     }
@@ -220,14 +252,21 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         var mode = HardenedFiles.mode(cluster);
         return switch (path) {
             // Another node's file gets the kubelet going. Then the step for its settings has kubeadm write this host's.
-            case NodeFile.CONFIG -> List.of(
-                    Unfinished.of(SettingGroup.KUBELET).forChangedFile(),
-                    NeededOps.written(path, mode, Content.of(adapted(otherConfig(fleet).orElseThrow(), seen, cluster))));
+            case NodeFile.CONFIG ->
+                List.of(
+                        Unfinished.of(SettingGroup.KUBELET).forChangedFile(),
+                        NeededOps.written(
+                                path,
+                                mode,
+                                Content.of(adapted(otherConfig(fleet).orElseThrow(), seen, cluster))));
             case NodeFile.FLAGS -> List.of(NeededOps.written(path, mode, Content.of(flags(seen, cluster))));
             case NodeFile.CA -> List.of(NeededOps.written(path, mode, CaFiles.CLUSTER.trusted(fleet)));
-            case NodeFile.CLIENT -> List.of(
-                    KubeletCertificates.client(seen.host(), fleet),
-                    HostScript.of("renew-kubelet", "client").restarting(seen.host(), cluster).attached(Duration.ofMinutes(3), Map.of()));
+            case NodeFile.CLIENT ->
+                List.of(
+                        KubeletCertificates.client(seen.host(), fleet),
+                        HostScript.of("renew-kubelet", "client")
+                                .restarting(seen.host(), cluster)
+                                .attached(Duration.ofMinutes(3), Map.of()));
             default -> List.of(StaticPods.instanceConfig(cluster));
         };
     }

@@ -32,10 +32,14 @@ record KubeletEdits(Seen seen, Fleet fleet) {
         var path = NodeFiles.KUBELET.path();
         var document = Documents.first(seen.text(path));
         var noted = Baseline.noted(SettingGroup.KUBELET, seen, fleet);
-        if (!document.has("kind") || hasAllDefaults(document) || missedChange(noted) || Baseline.isChanging(SettingGroup.KUBELET, seen)) {
+        if (!document.has("kind")
+                || hasAllDefaults(document)
+                || missedChange(noted)
+                || Baseline.isChanging(SettingGroup.KUBELET, seen)) {
             return List.of();
         }
-        var folder = noted.map(lines -> lines.get("certificatesDir")).or(() -> cluster.kubeadm().certificatesDir());
+        var folder = noted.map(lines -> lines.get("certificatesDir"))
+                .or(() -> cluster.kubeadm().certificatesDir());
         var defined = new TreeMap<>(Map.of(
                 "clusterDNS/0", cluster.clusterDns(),
                 "clusterDomain", cluster.dnsDomain(),
@@ -44,19 +48,26 @@ record KubeletEdits(Seen seen, Fleet fleet) {
         defined.keySet().retainAll(file.values().keySet());
         var inForce = noted.<Map<String, String>>map(lines -> {
             var values = new TreeMap<>(defined);
-            lines.forEach((name, json) -> values.put(name, JsonTrees.orMissing(json).asText()));
+            lines.forEach(
+                    (name, json) -> values.put(name, JsonTrees.orMissing(json).asText()));
             return values;
         });
         defined.putAll(values(Baseline.document("KubeletConfiguration", fleet)));
         var configMap = ApiLists.configMap(Release.of(cluster).kubeletConfigMap());
-        var baseline = new Baseline(inForce, defined, () -> Baseline.document(() -> ApiLists.value(fleet, configMap, "kubelet")).map(KubeletEdits::values));
-        var pool = values(Documents.first(PoolKubelet.dropIn(cluster, seen.host()).orElse("")));
-        Predicate<String> explained = name -> name.matches("cgroupDriver|containerRuntimeEndpoint") // kubeadm sets them for each node
-                || (pool.containsKey(name) && Baseline.same(pool.get(name), file.values().getOrDefault(name, "")));
+        var baseline = new Baseline(
+                inForce, defined, () -> Baseline.document(() -> ApiLists.value(fleet, configMap, "kubelet"))
+                        .map(KubeletEdits::values));
+        var pool =
+                values(Documents.first(PoolKubelet.dropIn(cluster, seen.host()).orElse("")));
+        Predicate<String> explained =
+                name -> name.matches("cgroupDriver|containerRuntimeEndpoint") // kubeadm sets them for each node
+                        || (pool.containsKey(name)
+                                && Baseline.same(pool.get(name), file.values().getOrDefault(name, "")));
         return baseline.edits(file, source, explained).stream()
                 .map(name -> name.replaceFirst("/.*", ""))
                 .distinct()
-                .map(field -> new Edit(path, field, !document.has(field), keptBy(document.get(field), "kubeadm", "kubelet", field)))
+                .map(field -> new Edit(
+                        path, field, !document.has(field), keptBy(document.get(field), "kubeadm", "kubelet", field)))
                 .toList();
     }
 
@@ -78,19 +89,26 @@ record KubeletEdits(Seen seen, Fleet fleet) {
 
     List<Edit> flags() {
         var path = NodeFiles.FLAGS.path();
-        if (!seen.text(path).contains("KUBELET_KUBEADM_ARGS=") || Baseline.isChanging(SettingGroup.KUBELET_FLAGS, seen)) {
+        if (!seen.text(path).contains("KUBELET_KUBEADM_ARGS=")
+                || Baseline.isChanging(SettingGroup.KUBELET_FLAGS, seen)) {
             return List.of();
         }
         var file = new NodeFiles(seen).flagSettings();
         var defined = new TreeMap<String, String>();
-        KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.KUBELET).forEach((flag, value) -> defined.put("--" + flag, value));
+        KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.KUBELET)
+                .forEach((flag, value) -> defined.put("--" + flag, value));
         var noted = Baseline.noted(SettingGroup.KUBELET_FLAGS, seen, fleet);
         // The file has such values escaped, or as several words.
-        Predicate<String> quoted = name -> noted.orElse(defined).getOrDefault(name, "").matches(".*[\\s\"\\\\].*");
-        return new Baseline(noted, defined, Optional::empty).edits(file, Baseline.Source.DEFINITION, quoted).stream()
-                .map(name -> new Edit(path, name, !file.values().containsKey(name),
-                        keptBy(file.values().get(name), "kubeadm", "extraArgs", "kubelet", name.substring(2))))
-                .toList();
+        Predicate<String> quoted =
+                name -> noted.orElse(defined).getOrDefault(name, "").matches(".*[\\s\"\\\\].*");
+        return new Baseline(noted, defined, Optional::empty)
+                .edits(file, Baseline.Source.DEFINITION, quoted).stream()
+                        .map(name -> new Edit(
+                                path,
+                                name,
+                                !file.values().containsKey(name),
+                                keptBy(file.values().get(name), "kubeadm", "extraArgs", "kubelet", name.substring(2))))
+                        .toList();
     }
 
     private static Optional<JsonNode> keptBy(@Nullable Object value, String... keys) {

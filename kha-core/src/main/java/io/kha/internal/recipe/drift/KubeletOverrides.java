@@ -50,7 +50,8 @@ final class KubeletOverrides implements Comparison {
             var file = part.split("\n", 2);
             NodeFiles.fieldSettings(Documents.first(file[1])).values().forEach((name, value) -> {
                 overridden.remove(name); // the last file wins
-                if (!file[0].startsWith(PoolKubelet.FOLDER) && !Baseline.same(defined.getOrDefault(name, value), value)) {
+                if (!file[0].startsWith(PoolKubelet.FOLDER)
+                        && !Baseline.same(defined.getOrDefault(name, value), value)) {
                     overridden.put(name, file[0]);
                 }
             });
@@ -62,9 +63,13 @@ final class KubeletOverrides implements Comparison {
                 .filter(field -> KubeletFields.isFlagOf(flag, field.getKey()) && !agrees(flag, value, field.getValue()))
                 .forEach(field -> overridden.put(field.getKey(), "the running kubelet's flag --" + flag)));
         return overridden.entrySet().stream()
-                .map(it -> new Drift(NodeFile.CONFIG, Drift.Kind.NOT_IN_FORCE,
-                        "cannot put the definition's " + it.getKey() + " in force: " + it.getValue() + " overrides it",
-                        "remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)"))
+                .map(
+                        it -> new Drift(
+                                NodeFile.CONFIG,
+                                Drift.Kind.NOT_IN_FORCE,
+                                "cannot put the definition's " + it.getKey() + " in force: " + it.getValue()
+                                        + " overrides it",
+                                "remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)"))
                 .toList();
     }
 

@@ -29,7 +29,11 @@ public final class LostEdits {
 
     public static List<Loss> losses(PlannedStep step, Seen seen, Fleet fleet) {
         return edits(step, seen, fleet).stream()
-                .map(edit -> Loss.of(Loss.CHANGE_BY_HAND, step.host(), edit.path() + " (" + edit.name() + ")", step.id(),
+                .map(edit -> Loss.of(
+                        Loss.CHANGE_BY_HAND,
+                        step.host(),
+                        edit.path() + " (" + edit.name() + ")",
+                        step.id(),
                         "this " + edit.verb() + ", and the file is written anew; " + edit.howToKeep(fleet)))
                 .toList();
     }
@@ -37,7 +41,8 @@ public final class LostEdits {
     private static List<Edit> edits(PlannedStep step, Seen seen, Fleet fleet) {
         return step.ops().stream()
                 .map(op -> op.with().getOrDefault("argv", ""))
-                .filter(argv -> argv.startsWith("'bash' '-s' ") && EditsByHand.areCompared(seen.host(), fleet.cluster()))
+                .filter(argv ->
+                        argv.startsWith("'bash' '-s' ") && EditsByHand.areCompared(seen.host(), fleet.cluster()))
                 .map(argv -> Matches.of(WORD, argv).toList())
                 .flatMap(argv -> overwritten(argv.get(2), argv.subList(3, argv.size()), seen, fleet).stream())
                 .distinct()
@@ -53,14 +58,22 @@ public final class LostEdits {
             case "rebuild" -> Lists.concat(EditsByHand.inDocuments(defined, seen, fleet), kubelet.flags());
             case "set-control-plane" -> EditsByHand.inManifests(arguments, defined, seen, fleet);
             case "etcd-patches" -> ManifestEdits.of("etcd", defined, seen, fleet);
-            case "etcd-flags" -> only(ManifestEdits.of("etcd", defined, seen, fleet),
-                    flag -> fleet.cluster().etcd().extraArgs().containsKey(flag.replaceFirst("^--", "")));
-            case "rotate-control-plane" -> arguments.get(1).isEmpty()
-                    ? List.of()
-                    : only(ManifestEdits.of("kube-controller-manager", defined, seen, fleet), "--cluster-signing-cert-file"::equals);
-            case "set-kubelet" -> Lists.concat(
-                    arguments.get(0).equals("keep") ? List.of() : kubelet.fields(defined),
-                    arguments.size() == 2 ? List.of() : only(kubelet.flags(), flag -> replaces(arguments, flag, seen)));
+            case "etcd-flags" ->
+                only(
+                        ManifestEdits.of("etcd", defined, seen, fleet),
+                        flag -> fleet.cluster().etcd().extraArgs().containsKey(flag.replaceFirst("^--", "")));
+            case "rotate-control-plane" ->
+                arguments.get(1).isEmpty()
+                        ? List.of()
+                        : only(
+                                ManifestEdits.of("kube-controller-manager", defined, seen, fleet),
+                                "--cluster-signing-cert-file"::equals);
+            case "set-kubelet" ->
+                Lists.concat(
+                        arguments.get(0).equals("keep") ? List.of() : kubelet.fields(defined),
+                        arguments.size() == 2
+                                ? List.of()
+                                : only(kubelet.flags(), flag -> replaces(arguments, flag, seen)));
             default -> List.of();
         };
     }
@@ -84,8 +97,10 @@ public final class LostEdits {
             plan.steps().stream()
                     .filter(step -> step.host().equals(master.name()))
                     .flatMap(step -> ofKeys(step, seen, fleet).stream())
-                    .map(edit -> Problem.error(master.name(),
-                            "the plan would make Secrets unreadable: it writes " + edit.path() + " anew, in which " + edit.name() + " " + edit.verb(),
+                    .map(edit -> Problem.error(
+                            master.name(),
+                            "the plan would make Secrets unreadable: it writes " + edit.path() + " anew, in which "
+                                    + edit.name() + " " + edit.verb(),
                             edit.howToKeep(fleet)))
                     .forEach(problems::add);
         }
@@ -93,15 +108,20 @@ public final class LostEdits {
     }
 
     private static List<Edit> ofKeys(PlannedStep step, Seen seen, Fleet fleet) {
-        var file = Known.orEmpty(() -> EncryptionFile.inUse(seen, fleet.cluster())).orElse("");
-        var defined = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.APISERVER).getOrDefault(EncryptionConfig.FLAG, file);
+        var file =
+                Known.orEmpty(() -> EncryptionFile.inUse(seen, fleet.cluster())).orElse("");
+        var defined = fleet.cluster()
+                .kubeadm()
+                .extraArgs(Kubeadm.Component.APISERVER)
+                .getOrDefault(EncryptionConfig.FLAG, file);
         if (file.isEmpty() || (!defined.equals(file) && StepId.SETTINGS_CONTROL_PLANE.is(step))) {
             return List.of(); // that step compares the keys of the two files
         }
         return Known.asked(() -> edits(step, seen, fleet)).orElse(List.of()).stream()
                 .filter(edit -> edit.path().equals(Apiservers.MANIFEST.path()) && !edit.removed())
                 .filter(edit -> edit.name().equals("--" + EncryptionConfig.FLAG)
-                        || (StaticPod.VOLUME + file + "/").startsWith(edit.name().replaceFirst("/?$", "/")))
+                        || (StaticPod.VOLUME + file + "/")
+                                .startsWith(edit.name().replaceFirst("/?$", "/")))
                 .toList();
     }
 }

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.state.Apiservers;
@@ -12,7 +13,6 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.shell.Words;
-import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -35,7 +35,8 @@ final class LostFiles implements Comparison {
 
     /** What follows these words in the lines of {@link NodeFilesWhole#FILES}. */
     static List<String> listed(Seen seen, String words) {
-        return CommandOutput.of(seen, NodeFilesWhole.FILES).lines()
+        return CommandOutput.of(seen, NodeFilesWhole.FILES)
+                .lines()
                 .filter(line -> line.startsWith(words + " "))
                 .map(line -> line.substring(words.length() + 1))
                 .toList();
@@ -53,9 +54,11 @@ final class LostFiles implements Comparison {
 
     private static boolean isNeeded(String path, Seen seen, Cluster cluster) {
         if (path.equals(StaticPods.INSTANCE_CONFIG)) {
-            return Release.of(cluster).writesInstanceConfig() && kubelet(seen, cluster).writesInstanceConfig();
+            return Release.of(cluster).writesInstanceConfig()
+                    && kubelet(seen, cluster).writesInstanceConfig();
         }
-        return !path.equals(NodeFile.CLIENT) || seen.get(Credentials.FIELDS).out().contains(path);
+        return !path.equals(NodeFile.CLIENT)
+                || seen.get(Credentials.FIELDS).out().contains(path);
     }
 
     static Release kubelet(Seen seen, Cluster cluster) {
@@ -68,7 +71,9 @@ final class LostFiles implements Comparison {
     static Optional<Drift> moved(NodeFile file, Seen seen) {
         return listed(seen, "copy " + file.name()).stream()
                 .findFirst()
-                .map(copy -> new Drift(file.path(), Drift.Kind.BROKEN,
+                .map(copy -> new Drift(
+                        file.path(),
+                        Drift.Kind.BROKEN,
                         "is missing, and seems to have been moved to " + copy,
                         "if that is the manifest that ran last, run `" + move(copy, file.path())
                                 + "` on the host; or delete that copy and apply a plan, which writes a new manifest"));
@@ -82,7 +87,9 @@ final class LostFiles implements Comparison {
         var manifest = Apiservers.manifest(pod).path();
         return listed(seen, "copy " + pod).stream()
                 .filter(any -> listed(seen, "whole").contains(manifest))
-                .map(copy -> new Drift(copy, Drift.Kind.NOT_IN_FORCE,
+                .map(copy -> new Drift(
+                        copy,
+                        Drift.Kind.NOT_IN_FORCE,
                         "also defines the static pod " + pod + ", so the kubelet may ignore " + manifest,
                         "run `" + move(copy, "/root/") + "` on the host, which may restart the pod"))
                 .toList();
@@ -94,7 +101,10 @@ final class LostFiles implements Comparison {
         if (NodeFile.areKnown(fleet.cluster())) {
             for (var file : on(seen, fleet.cluster())) {
                 // Only kubeadm reads these.
-                var kind = file.path().equals(StaticPods.INSTANCE_CONFIG) || file.name().equals("etcd-healthcheck-client") ? Drift.Kind.EDITED : Drift.Kind.BROKEN;
+                var kind = file.path().equals(StaticPods.INSTANCE_CONFIG)
+                                || file.name().equals("etcd-healthcheck-client")
+                        ? Drift.Kind.EDITED
+                        : Drift.Kind.BROKEN;
                 var remedy = file.kind() == NodeFile.Kind.SHARED
                         ? "apply a plan, which copies it from another master; if none has it, take it from a backup"
                         : APPLY;

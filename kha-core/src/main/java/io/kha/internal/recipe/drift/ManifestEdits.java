@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
     static List<Edit> of(String program, Baseline.Source source, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (!cluster.masters().contains(seen.host()) || (program.equals("etcd") && !cluster.etcd().isStacked())) {
+        if (!cluster.masters().contains(seen.host())
+                || (program.equals("etcd") && !cluster.etcd().isStacked())) {
             return List.of();
         }
         var manifest = new ManifestEdits(StaticPod.of(seen, program), seen, fleet);
@@ -46,11 +47,14 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
     /** kubeadm derives these flags from networks that the definition of a running cluster cannot change. */
     private List<Edit> subnet(String flag, String field) {
         var has = pod.flags().get(flag);
-        Predicate<JsonNode> differs = given -> !StaticPod.given(pod.program(), given).flags().containsKey(flag)
-                && !given.path("networking").path(field).asText().equals(has);
+        Predicate<JsonNode> differs =
+                given -> !StaticPod.given(pod.program(), given).flags().containsKey(flag)
+                        && !given.path("networking").path(field).asText().equals(has);
         return has != null
                         && differs.test(Baseline.document("ClusterConfiguration", fleet))
-                        && Baseline.document(() -> ApiLists.clusterConfiguration(fleet)).filter(differs).isPresent()
+                        && Baseline.document(() -> ApiLists.clusterConfiguration(fleet))
+                                .filter(differs)
+                                .isPresent()
                 ? List.of(new Edit(path(), "--" + flag, false, Optional.empty()))
                 : List.of();
     }
@@ -61,24 +65,36 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
 
     /** Empty for etcd, whose values are not noted. */
     private Optional<SettingGroup> group() {
-        return Stream.of(SettingGroup.values()).filter(group -> pod.program().equals("kube-" + group)).findFirst();
+        return Stream.of(SettingGroup.values())
+                .filter(group -> pod.program().equals("kube-" + group))
+                .findFirst();
     }
 
     private List<Edit> edits(Baseline.Source source) {
-        if (pod.flags().isEmpty() || group().filter(group -> Baseline.isChanging(group, seen)).isPresent()) {
+        if (pod.flags().isEmpty()
+                || group().filter(group -> Baseline.isChanging(group, seen)).isPresent()) {
             return List.of();
         }
         var noted = group().flatMap(group -> Baseline.noted(group, seen, fleet));
         // The definition's certificatesDir may have changed since.
         var folder = item(pod.container().path("volumeMounts"), "name", group().isEmpty() ? "etcd-certs" : "k8s-certs")
-                .path("mountPath").asText(PkiFiles.USUAL).replaceFirst("/(etcd)?$", "");
-        Function<JsonNode, Map<String, String>> given = document -> StaticPod.given(pod.program(), document).settings(folder).values();
+                .path("mountPath")
+                .asText(PkiFiles.USUAL)
+                .replaceFirst("/(etcd)?$", "");
+        Function<JsonNode, Map<String, String>> given = document ->
+                StaticPod.given(pod.program(), document).settings(folder).values();
         var baseline = new Baseline(
                 noted.map(ManifestEdits::renamed),
                 given.apply(Baseline.document("ClusterConfiguration", fleet)),
-                () -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet)).map(given));
+                () -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet))
+                        .map(given));
         var file = pod.settings(folder);
-        return baseline.edits(file, source, name -> isKhas(name) || isPatched(name, file.values().get(name))).stream()
+        return baseline
+                .edits(
+                        file,
+                        source,
+                        name -> isKhas(name) || isPatched(name, file.values().get(name)))
+                .stream()
                 // kubeadm copies these from the shell in which it runs.
                 .filter(name -> source != Baseline.Source.ANY || !name.matches(StaticPod.VARIABLE + "(?i).*_proxy"))
                 .map(name -> file.values().containsKey(name)
@@ -89,7 +105,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
 
     private static Map<String, String> renamed(Map<String, String> note) {
         var values = new TreeMap<String, String>();
-        note.forEach((name, value) -> values.put(name.replaceFirst("^volume ", StaticPod.VOLUME), value.replaceFirst(" read-only$", "")));
+        note.forEach((name, value) ->
+                values.put(name.replaceFirst("^volume ", StaticPod.VOLUME), value.replaceFirst(" read-only$", "")));
         return values;
     }
 
@@ -99,7 +116,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             return name.startsWith("--") && StackedFlags.mayHaveSet(name.substring(2), seen, fleet);
         }
         return (name.equals("--etcd-servers") && !fleet.cluster().etcd().isStacked())
-                || (name.equals("--" + KubeletServing.FLAG) && seen.get(ServingCertificate.FILE).exists());
+                || (name.equals("--" + KubeletServing.FLAG)
+                        && seen.get(ServingCertificate.FILE).exists());
     }
 
     /** kha does not apply patches. It compares the plain values of strategic ones, and otherwise trusts a patch that names the setting. */
@@ -111,8 +129,13 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         return Patches.texts(fleet.cluster(), pod.program()).stream()
                 .flatMap(text -> YamlTrees.ifReadable(text).stream())
                 .anyMatch(patch -> {
-                    if (patch.isObject() && value != null && (name.startsWith(StaticPod.VARIABLE) || name.startsWith(StaticPod.RESOURCES))) {
-                        var set = new StaticPod(pod.program(), patch.path("spec")).settings(PkiFiles.USUAL).values().get(name);
+                    if (patch.isObject()
+                            && value != null
+                            && (name.startsWith(StaticPod.VARIABLE) || name.startsWith(StaticPod.RESOURCES))) {
+                        var set = new StaticPod(pod.program(), patch.path("spec"))
+                                .settings(PkiFiles.USUAL)
+                                .values()
+                                .get(name);
                         return set != null && Baseline.same(set, value);
                     }
                     var text = patch.toString();
@@ -131,7 +154,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         if (name.startsWith("--")) {
             var values = pod.values(name.substring(2));
             var flag = SecretRule.maskedTree(Edit.below(values.get(0), name.substring(2)));
-            return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it)).orElse(Edit.below(flag, "etcd", "extraArgs")))
+            return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it))
+                            .orElse(Edit.below(flag, "etcd", "extraArgs")))
                     .filter(any -> values.size() == 1);
         }
         var spec = JsonTrees.JSON.createObjectNode();
@@ -145,12 +169,18 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                 return Optional.of(Edit.below(List.of(volume), "kubeadm", "extraVolumes", key.get()));
             }
             container.putArray("volumeMounts").add(mount);
-            spec.putArray("volumes").add(item(pod.spec().path("volumes"), "name", mount.path("name").asText()));
+            spec.putArray("volumes")
+                    .add(item(
+                            pod.spec().path("volumes"),
+                            "name",
+                            mount.path("name").asText()));
         } else if (name.startsWith(StaticPod.VARIABLE)) {
             container.putArray("env").add(item(pod.container().path("env"), "name", subject));
         } else if (name.startsWith(StaticPod.RESOURCES)) {
             var kind = name.split("\\.", 3)[1];
-            container.set("resources", Edit.below(pod.container().path("resources").path(kind).path(subject), kind, subject));
+            container.set(
+                    "resources",
+                    Edit.below(pod.container().path("resources").path(kind).path(subject), kind, subject));
         } else if (name.startsWith(StaticPod.CONTAINER)) {
             spec.withArray("/containers").add(item(pod.spec().path("containers"), "name", subject));
         } else {
@@ -159,10 +189,14 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         // With the underscore, kubeadm applies it after patches with the usual names.
         var suffix = name.replaceFirst("^the ", "").replaceAll("\\W+", "-");
         var file = pod.program() + "_" + suffix.substring(Math.max(0, suffix.length() - 60)) + ".yaml";
-        return Optional.of(Edit.below("spec: " + Edit.line(SecretRule.maskedTree(spec)) + "\n", "kubeadm", "patches", file));
+        return Optional.of(
+                Edit.below("spec: " + Edit.line(SecretRule.maskedTree(spec)) + "\n", "kubeadm", "patches", file));
     }
 
     private static JsonNode item(JsonNode list, String field, String value) {
-        return Lists.stream(list).filter(item -> item.path(field).asText().equals(value)).findFirst().orElse(MissingNode.getInstance());
+        return Lists.stream(list)
+                .filter(item -> item.path(field).asText().equals(value))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
     }
 }

@@ -3,11 +3,11 @@ package io.kha.internal.recipe.drift;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.KubeletCertificates;
+import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.recipe.components.StaticPods;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,8 @@ record NodeFile(String path, Kind kind, String name) {
     static List<NodeFile> of(Seen seen, Cluster cluster) {
         var all = new ArrayList<NodeFile>();
         boolean master = cluster.masters().contains(seen.host());
-        if (!areKnown(cluster) || !seen.file(master ? Notes.MASTER : Notes.WORKER).exists()) {
+        if (!areKnown(cluster)
+                || !seen.file(master ? Notes.MASTER : Notes.WORKER).exists()) {
             return all;
         }
         if (master) {
@@ -49,14 +50,18 @@ record NodeFile(String path, Kind kind, String name) {
             pairs(all, Kind.SHARED, "ca front-proxy-ca" + (stacked ? " etcd/ca" : ""));
             all.add(new NodeFile(PkiFiles.TOKEN_KEY, Kind.SHARED, "sa"));
             all.add(new NodeFile(PkiFiles.TOKEN_PUBLIC_KEY, Kind.SHARED, "sa"));
-            pairs(all, Kind.CERTIFICATE, "apiserver apiserver-kubelet-client front-proxy-client"
-                    + (stacked ? " apiserver-etcd-client etcd/server etcd/peer etcd/healthcheck-client" : ""));
+            pairs(
+                    all,
+                    Kind.CERTIFICATE,
+                    "apiserver apiserver-kubelet-client front-proxy-client"
+                            + (stacked ? " apiserver-etcd-client etcd/server etcd/peer etcd/healthcheck-client" : ""));
             for (var name : List.of("admin", "controller-manager", "scheduler")) {
                 all.add(new NodeFile("/etc/kubernetes/" + name + ".conf", Kind.KUBECONFIG, name));
             }
             Patches.TARGETS.stream()
                     .filter(pod -> stacked || !pod.equals("etcd"))
-                    .forEach(pod -> all.add(new NodeFile(Apiservers.manifest(pod).path(), Kind.MANIFEST, pod)));
+                    .forEach(
+                            pod -> all.add(new NodeFile(Apiservers.manifest(pod).path(), Kind.MANIFEST, pod)));
         } else {
             all.add(new NodeFile(CA, Kind.KUBELET, ""));
         }

@@ -68,7 +68,9 @@ final class OwnFiles implements Comparison {
     private static final Pattern ETCD_UNIT = Pattern.compile("(?s)KHA_CONFIG=(\\w+).*?\nExecStart=(\\S+)");
 
     private static Stream<Step> writers(Host host, Cluster cluster) {
-        return WRITERS.stream().filter(it -> it.where().apply(cluster).contains(host)).map(Placement::step);
+        return WRITERS.stream()
+                .filter(it -> it.where().apply(cluster).contains(host))
+                .map(Placement::step);
     }
 
     /** The steps of these units need the binaries, which a check does not have. */
@@ -80,7 +82,8 @@ final class OwnFiles implements Comparison {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(scope.cluster().masters().contains(scope.host()) ? History.READS : List.of());
+        var reads =
+                new ArrayList<Read<?>>(scope.cluster().masters().contains(scope.host()) ? History.READS : List.of());
         writers(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
         units(scope.host(), scope.cluster()).keySet().stream().sorted().forEach(path -> reads.add(Read.text(path)));
         reads.addAll(HostUnit.reads(HostUnit.programs(scope.host(), scope.cluster()), scope));
@@ -92,9 +95,12 @@ final class OwnFiles implements Comparison {
 
     /** The last apply, if it has given the host this definition's files. Otherwise a difference is only pending work. */
     static Optional<History.Entry> applied(Seen seen, Fleet fleet) {
-        return FleetCache.get(fleet, OwnFiles.class, () -> History.of(fleet).newest()
-                        .filter(last -> last.ended() && related(last.definition())
-                                .equals(related(NormalForm.of(fleet.cluster(), fleet.inventory()).yaml()))))
+        return FleetCache.get(fleet, OwnFiles.class, () -> History.of(fleet)
+                        .newest()
+                        .filter(last -> last.ended()
+                                && related(last.definition())
+                                        .equals(related(NormalForm.of(fleet.cluster(), fleet.inventory())
+                                                .yaml()))))
                 .filter(last -> !last.absent().contains(seen.host().name()));
     }
 
@@ -124,21 +130,32 @@ final class OwnFiles implements Comparison {
         wanted.putAll(Known.orElse(() -> ofEtcd(seen, fleet), Map.of()));
         var all = new ArrayList<Drift>();
         wanted.forEach((path, text) -> Known.orEmpty(() -> difference(seen.text(path), text))
-                .ifPresent(what -> applied(seen, fleet).ifPresent(last -> all.add(new Drift(path, Drift.Kind.EDITED,
-                        what + (last.build().equals(Build.current()) ? "" : " (another version of kha applied last)"),
-                        (path.contains("/systemd/") && !seen.text(path).isEmpty() ? "keep settings of your own in a drop-in with another name, and " : "")
-                                + LostFiles.APPLY)))));
+                .ifPresent(what -> applied(seen, fleet)
+                        .ifPresent(last -> all.add(new Drift(
+                                path,
+                                Drift.Kind.EDITED,
+                                what
+                                        + (last.build().equals(Build.current())
+                                                ? ""
+                                                : " (another version of kha applied last)"),
+                                (path.contains("/systemd/") && !seen.text(path).isEmpty()
+                                                ? "keep settings of your own in a drop-in with another name, and "
+                                                : "")
+                                        + LostFiles.APPLY)))));
         return all;
     }
 
     private static Map<String, String> ofBinaries(Seen seen, Fleet fleet) {
         var files = new HashMap<String, String>();
-        HostUnit.of(HostUnit.programs(seen.host(), fleet.cluster()), seen.host(), fleet).forEach(unit -> files.putAll(unit.written(seen)));
+        HostUnit.of(HostUnit.programs(seen.host(), fleet.cluster()), seen.host(), fleet)
+                .forEach(unit -> files.putAll(unit.written(seen)));
         return files;
     }
 
     static boolean hasEtcdUnit(Host host, Cluster cluster) {
-        return cluster.etcdMembers().contains(host) && !cluster.etcd().isStacked() && !cluster.etcd().containers(cluster.runtime());
+        return cluster.etcdMembers().contains(host)
+                && !cluster.etcd().isStacked()
+                && !cluster.etcd().containers(cluster.runtime());
     }
 
     /** The binary and its digest are taken from the unit. Earlier releases wrote the flags in another order. */
@@ -148,11 +165,17 @@ final class OwnFiles implements Comparison {
         if (!unit.find()) {
             return Map.of();
         }
-        var sorted = EtcdArguments.of(cluster, seen.host(), cluster.etcdMembers(), EtcdMember.of(seen.host(), fleet).added(seen));
-        Function<EtcdArguments, Map<String, String>> files = flags -> EtcdUnit.files(cluster, flags, unit.group(2), unit.group(1));
+        var sorted = EtcdArguments.of(
+                cluster,
+                seen.host(),
+                cluster.etcdMembers(),
+                EtcdMember.of(seen.host(), fleet).added(seen));
+        Function<EtcdArguments, Map<String, String>> files =
+                flags -> EtcdUnit.files(cluster, flags, unit.group(2), unit.group(1));
         return sorted.unsorted(cluster).stream()
                 .map(files)
-                .filter(texts -> texts.keySet().stream().allMatch(path -> seen.text(path).equals(texts.get(path))))
+                .filter(texts ->
+                        texts.keySet().stream().allMatch(path -> seen.text(path).equals(texts.get(path))))
                 .findFirst()
                 .orElseGet(() -> files.apply(sorted));
     }

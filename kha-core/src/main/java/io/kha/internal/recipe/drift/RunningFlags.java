@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 /** Compares the processes of static pods with their manifests. */
 final class RunningFlags implements Comparison {
     /** Prints their command lines, with a tab after each word. Only static pods have a hash for their id. */
-    private static final Read.Command PROCESSES = Read.passing("bash", "-c",
+    private static final Read.Command PROCESSES = Read.passing(
+            "bash",
+            "-c",
             "for each in $(grep -lsxE 'etcd|kube-(apiserver|controller|scheduler)' /proc/[0-9]*/comm); do"
                     + " grep -qs 'pods/[0-9a-f]\\{32\\}/' \"${each%comm}mountinfo\""
                     + " && tr '\\0\\n' '\\t ' <\"${each%comm}cmdline\"; echo; done",
@@ -48,8 +50,15 @@ final class RunningFlags implements Comparison {
 
     static Optional<Drift> unreadable(String pod, Seen seen) {
         var path = Apiservers.manifest(pod).path();
-        return LostFiles.listed(seen, "whole").contains(path) && !StaticPod.of(seen, pod).spec().has("containers")
-                ? Optional.of(new Drift(path, Drift.Kind.BROKEN, "is not a valid pod manifest", seen.text(path).contains(EncryptionConfig.FLAG) ? "correct it" : "correct it; or delete it and " + LostFiles.APPLY + " without any edits by hand"))
+        return LostFiles.listed(seen, "whole").contains(path)
+                        && !StaticPod.of(seen, pod).spec().has("containers")
+                ? Optional.of(new Drift(
+                        path,
+                        Drift.Kind.BROKEN,
+                        "is not a valid pod manifest",
+                        seen.text(path).contains(EncryptionConfig.FLAG)
+                                ? "correct it"
+                                : "correct it; or delete it and " + LostFiles.APPLY + " without any edits by hand"))
                 : Optional.empty();
     }
 
@@ -59,12 +68,16 @@ final class RunningFlags implements Comparison {
                 .flatMap(container -> Stream.of("command", "args").flatMap(key -> Lists.stream(container.path(key))))
                 .map(word -> word.asText().replace('\n', ' '))
                 .toList();
-        return seen.get(PROCESSES).out().lines()
+        return seen.get(PROCESSES)
+                .out()
+                .lines()
                 .filter(line -> line.startsWith(pod + "\t") && !written.isEmpty())
                 .map(line -> differing(written, List.of(line.split("\t", -1))))
                 .min(Comparator.comparing(List::size))
                 .filter(flags -> !flags.isEmpty())
-                .map(flags -> new Drift(Apiservers.manifest(pod).path(), Drift.Kind.NOT_IN_FORCE,
+                .map(flags -> new Drift(
+                        Apiservers.manifest(pod).path(),
+                        Drift.Kind.NOT_IN_FORCE,
                         "is not in force: the running " + pod + " differs in " + Lists.few(flags),
                         "move any copy of it out of that folder, and run `systemctl restart kubelet` on the host"));
     }

@@ -31,18 +31,21 @@ final class RuntimeConfig implements Comparison {
         if (ConfigsRewritten.lacksContainerd(seen, cluster)) {
             return broken("is missing", LostFiles.APPLY);
         }
-        if (RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen)).orElse(null) instanceof Decision.Refused it) {
+        if (RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen)).orElse(null)
+                instanceof Decision.Refused it) {
             return broken("does not suit a node: " + it.what(), it.remedy());
         }
         if (ConfigsRewritten.podsUseSystemd(seen)
                 && RuntimeReady.kubeletAsksRuntime(seen, cluster)
                 && RuntimeReady.reportsDriver(seen, cluster)
                 && !RuntimeReady.cgroupDriver(seen, cluster).equals("systemd")) {
-            return broken("lacks SystemdCgroup = true, with which the node's pods run",
+            return broken(
+                    "lacks SystemdCgroup = true, with which the node's pods run",
                     "put the earlier file back; or delete the file and " + LostFiles.APPLY);
         }
         var text = seen.text(ContainerdConfig.PATH);
-        if (!text.startsWith("# Written by kha") || ContainerdConfig.driver(text).isPresent()) {
+        if (!text.startsWith("# Written by kha")
+                || ContainerdConfig.driver(text).isPresent()) {
             return List.of();
         }
         var own = ContainerdFile.first(true, seen, fleet).lines().toList();
@@ -50,7 +53,9 @@ final class RuntimeConfig implements Comparison {
         return IntStream.range(0, lines.size())
                 .filter(at -> !own.contains(lines.get(at)) && !lines.get(at).matches("\\s*(#.*|sandbox.*)?"))
                 .limit(1)
-                .mapToObj(at -> new Drift(ContainerdConfig.PATH, Drift.Kind.EDITED,
+                .mapToObj(at -> new Drift(
+                        ContainerdConfig.PATH,
+                        Drift.Kind.EDITED,
                         "was edited in line " + (at + 1) + ", which kha keeps but gives to no new node",
                         "remove the file's first line to make it your own; or move the edit into a file of "
                                 + ContainerdConfig.DROP_INS + " in system.files"))

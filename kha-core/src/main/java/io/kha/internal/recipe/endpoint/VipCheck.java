@@ -27,10 +27,7 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(
-                services(scope.cluster()),
-                VipTaken.reads(scope),
-                List.of(ADDRESSES));
+        return Lists.concat(services(scope.cluster()), VipTaken.reads(scope), List.of(ADDRESSES));
     }
 
     /** The reads for {@link #canHold}. */
@@ -40,7 +37,8 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
 
     /** Whether a master could serve at the VIP. */
     public static boolean canHold(Seen seen, Cluster cluster) {
-        return KeepalivedRuns.runs(seen) && NginxRuns.runs(seen, Balancer.of(cluster).orElseThrow());
+        return KeepalivedRuns.runs(seen)
+                && NginxRuns.runs(seen, Balancer.of(cluster).orElseThrow());
     }
 
     /** Whether the output of {@link HostAddresses#READ} contains an address. */

@@ -59,11 +59,12 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
     public List<Finding> findings(Fleet fleet) {
         if (isBare(fleet)) {
             return Symptom.findings(List.of(new Symptom(
-                    error(
-                            "",
-                            "the cluster has not been built: no host has etcd's data or is a node",
-                            "apply a plan first"),
-                    Sign.UNBUILT).root(Rank.OPERATION)));
+                            error(
+                                    "",
+                                    "the cluster has not been built: no host has etcd's data or is a node",
+                                    "apply a plan first"),
+                            Sign.UNBUILT)
+                    .root(Rank.OPERATION)));
         }
         var divided = EtcdUndivided.refusal(fleet);
         if (divided.isPresent()) { // what they say of leaders and of each other would only mislead
@@ -118,7 +119,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
             findings.addAll(0, dataless);
             unhealthy.forEach((host, cause) -> findings.add(error(
                     host,
-                    "the member is not healthy: " + cause + fault(host, fleet).map(it -> "; " + it.what()).orElse(""),
+                    "the member is not healthy: " + cause
+                            + fault(host, fleet).map(it -> "; " + it.what()).orElse(""),
                     "apply a plan to start the member, or read its log on the host")));
         }
         if (leaders.size() > 1) {
@@ -170,7 +172,11 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         var faults = StartFault.ofMembers(fleet);
         if (!faults.isEmpty() && SurvivingMembers.areEnough(fleet)) {
             var first = faults.entrySet().iterator().next();
-            return lost.root(Rank.QUORUM, first.getValue(), first.getKey().what(), first.getKey().next(cluster));
+            return lost.root(
+                    Rank.QUORUM,
+                    first.getValue(),
+                    first.getKey().what(),
+                    first.getKey().next(cluster));
         }
         if (!dataless.isEmpty()) {
             return lost.root(
@@ -179,7 +185,9 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                     "etcd's data is not in " + cluster.etcd().dataDir(),
                     "run `lsblk` there, and mount etcd's disk; if the data is lost, see below");
         }
-        var silent = Repairs.away(cluster.etcdMembers(), fleet).stream().map(Host::name).toList();
+        var silent = Repairs.away(cluster.etcdMembers(), fleet).stream()
+                .map(Host::name)
+                .toList();
         var survivors = SurvivingMembers.of(fleet);
         if (survivors.isEmpty()) { // why no host answers says more, such as a wrong key
             return lost.root(Rank.COMPONENT);
@@ -188,7 +196,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 ? lost.root(
                         Rank.QUORUM,
                         "etcd's members have their data, but form no quorum",
-                        Remedy.APPLY.applied(cluster) + " to start stopped members; if they run, check the network between them")
+                        Remedy.APPLY.applied(cluster)
+                                + " to start stopped members; if they run, check the network between them")
                 : lost.root(
                         Rank.QUORUM,
                         silent,

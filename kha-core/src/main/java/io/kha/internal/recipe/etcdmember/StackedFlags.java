@@ -46,7 +46,8 @@ public final class StackedFlags {
 
     /** Whether kha may have given a member's flag another value than the definition has now. */
     public static boolean mayHaveSet(String flag, Seen seen, Fleet fleet) {
-        return seen.text(NOTE.path()).lines().anyMatch(flag::equals) || dropped(fleet).contains(flag);
+        return seen.text(NOTE.path()).lines().anyMatch(flag::equals)
+                || dropped(fleet).contains(flag);
     }
 
     /** The new value of each flag that differs in a master's manifest; empty for a flag that goes. */

@@ -38,8 +38,9 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
 
     private static final List<String> LOGGING = List.of("etcd", "kubelet");
     private static final Read.Command LOGS = LastErrors.read(LastErrors.LATELY, LOGGING);
-    private static final Pattern NOT_THE_DATA = Pattern.compile("certificate|\\.crt|\\.key|tls:|no space left"
-            + "|read-only file system|permission denied|address already in use|cannot assign|flag provided|for flag|verify flags|at step EXEC");
+    private static final Pattern NOT_THE_DATA = Pattern.compile(
+            "certificate|\\.crt|\\.key|tls:|no space left"
+                    + "|read-only file system|permission denied|address already in use|cannot assign|flag provided|for flag|verify flags|at step EXEC");
 
     public enum Cure {
         APPLY,
@@ -70,15 +71,19 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
         var name = unit.replace(".service", "");
         return switch (seen.unit(unit).active()) {
             case "inactive" ->
-                Optional.of(new StartFault(rank, name + " is stopped", "run `systemctl start " + name + "` there", Cure.APPLY));
+                Optional.of(new StartFault(
+                        rank, name + " is stopped", "run `systemctl start " + name + "` there", Cure.APPLY));
             case "activating", "failed" ->
-                Optional.of(new StartFault(rank, name + " fails to start" + lastWords(seen, name), readLog(name), Cure.BY_HAND));
+                Optional.of(new StartFault(
+                        rank, name + " fails to start" + lastWords(seen, name), readLog(name), Cure.BY_HAND));
             default -> Optional.empty();
         };
     }
 
     private static String lastWords(Seen seen, String program) {
-        return Known.orEmpty(() -> logs(seen).whyEnded(program)).map(why -> ": " + why).orElse("");
+        return Known.orEmpty(() -> logs(seen).whyEnded(program))
+                .map(why -> ": " + why)
+                .orElse("");
     }
 
     private static LastErrors logs(Seen seen) {
@@ -94,7 +99,10 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
         return Lists.concat(
                 EtcdData.reads(cluster),
                 nodeReads(cluster),
-                List.of(new Read.Unit(EtcdUnit.NAME), new FreeSpace(cluster.etcd().dataDir()).read(), LOGS));
+                List.of(
+                        new Read.Unit(EtcdUnit.NAME),
+                        new FreeSpace(cluster.etcd().dataDir()).read(),
+                        LOGS));
     }
 
     /** Has a plan read why a member has stopped working. A plan for a healthy etcd reads no logs. */
@@ -111,7 +119,8 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
     }
 
     private static boolean isDown(Seen seen, Fleet fleet) {
-        return EtcdData.exists(seen, fleet.cluster()) && !EtcdMember.of(seen.host(), fleet).healthy(seen);
+        return EtcdData.exists(seen, fleet.cluster())
+                && !EtcdMember.of(seen.host(), fleet).healthy(seen);
     }
 
     /** The faults of all members with their hosts, the deepest first. */
@@ -121,7 +130,9 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
                 .flatMap(host -> ofMember(fleet.seen(host), fleet).map(it -> Map.entry(it, host.name())).stream())
                 .sorted(Comparator.comparing(it -> it.getKey().rank()))
                 .collect(Collectors.groupingBy(
-                        Map.Entry::getKey, LinkedHashMap::new, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+                        Map.Entry::getKey,
+                        LinkedHashMap::new,
+                        Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     /** Why a member that has data is not healthy, as far as that has been read. Empty for one that only waits for the others. */
@@ -143,7 +154,8 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
     }
 
     private static Optional<StartFault> ofCertificate(Seen seen, Fleet fleet) {
-        var renew = "apply the unchanged definition, which renews them; name dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet);
+        var renew = "apply the unchanged definition, which renews them; name dead hosts as absent: "
+                + Remedy.PLAN_ABSENT.in(fleet);
         return Expiry.passed(Stream.of(SurvivingMembers.CERTIFICATE), seen, fleet)
                 .map(end -> new StartFault(Rank.CERTIFICATE, "etcd's certificates have expired", renew, Cure.APPLY));
     }
@@ -167,7 +179,8 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
         var logs = logs(seen);
         var runtime = cluster.runtime().toString();
         return logs.whyNotStarted("etcd")
-                .map(why -> new StartFault(Rank.RUNTIME, runtime + " cannot start etcd: " + why, readLog(runtime), Cure.BY_HAND))
+                .map(why -> new StartFault(
+                        Rank.RUNTIME, runtime + " cannot start etcd: " + why, readLog(runtime), Cure.BY_HAND))
                 .or(() -> logs.whyEnded("etcd")
                         .map(why -> new StartFault(
                                 Rank.COMPONENT,

@@ -69,7 +69,8 @@ public final class SurvivingMembers {
             return Optional.empty();
         }
         return Optional.of(faults.entrySet().stream()
-                .map(it -> "on " + String.join(", ", it.getValue()) + " " + it.getKey().what() + ": " + it.getKey().byHand())
+                .map(it -> "on " + String.join(", ", it.getValue()) + " "
+                        + it.getKey().what() + ": " + it.getKey().byHand())
                 .collect(Collectors.joining(". Also, ", "etcd's data is in place, but ", "")));
     }
 
@@ -79,7 +80,8 @@ public final class SurvivingMembers {
         for (var host : fleet.cluster().etcdMembers()) {
             if (fleet.answers(host) && EtcdData.isWhole(fleet.seen(host), fleet.cluster())) {
                 lead++;
-            } else if (!fleet.answers(host) || fleet.seen(host).file(Notes.ETCD_FORMED).exists()) {
+            } else if (!fleet.answers(host)
+                    || fleet.seen(host).file(Notes.ETCD_FORMED).exists()) {
                 lead--;
             }
         }

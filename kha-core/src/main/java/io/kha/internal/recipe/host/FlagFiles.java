@@ -66,7 +66,8 @@ public final class FlagFiles {
     /** Those of the errors whose flag the host has already. */
     static List<Problem> missingInUse(Seen seen, Cluster cluster) {
         var used = named(seen.host(), cluster).stream()
-                .filter(file -> Known.orElse(() -> seen.text(flagFile(file, cluster)).contains(file.path()), true));
+                .filter(file ->
+                        Known.orElse(() -> seen.text(flagFile(file, cluster)).contains(file.path()), true));
         return missing(used.toList(), seen, cluster, path -> false);
     }
 

@@ -45,7 +45,10 @@ public final class HostFitCheck extends NamedCheck {
             var used = FlagFiles.missingInUse(fleet.seen(host), fleet.cluster());
             for (var file : FlagFiles.missing(fleet.seen(host), fleet.cluster(), path -> false)) {
                 var finding = error(file.where(), file.what(), file.remedy());
-                found.add(used.contains(file) ? new Symptom(finding).root(Rank.SETTING) : new Symptom(finding, Symptom.Sign.DIFFERS));
+                found.add(
+                        used.contains(file)
+                                ? new Symptom(finding).root(Rank.SETTING)
+                                : new Symptom(finding, Symptom.Sign.DIFFERS));
             }
         }
         return Symptom.findings(found);

@@ -85,7 +85,9 @@ public final class BridgeNetwork extends NamedStep {
             subnet(fleet.seen(node), family).ifPresent(share -> known.put(node, share));
         }
         for (var node : nodes) { // a node that is away, or has lost its file, keeps the subnet that others route to it
-            if (!fleet.answers(node) || (!known.containsKey(node) && !fleet.seen(node).text(PodRoutes.SCRIPT).isEmpty())) {
+            if (!fleet.answers(node)
+                    || (!known.containsKey(node)
+                            && !fleet.seen(node).text(PodRoutes.SCRIPT).isEmpty())) {
                 var address = family.address(node).orElseThrow();
                 fleet.answering(nodes).stream()
                         .flatMap(other -> PodRoutes.share(fleet.seen(other).text(PodRoutes.SCRIPT), address).stream())

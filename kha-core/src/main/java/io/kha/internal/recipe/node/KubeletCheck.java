@@ -30,7 +30,10 @@ public final class KubeletCheck extends NamedCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(List.of(Swap.ACTIVE, Roles.KUBELET), KubeletDriver.reads(scope.cluster()), StartFault.nodeReads(scope.cluster()));
+        return Lists.concat(
+                List.of(Swap.ACTIVE, Roles.KUBELET),
+                KubeletDriver.reads(scope.cluster()),
+                StartFault.nodeReads(scope.cluster()));
     }
 
     @Override
@@ -67,7 +70,8 @@ public final class KubeletCheck extends NamedCheck {
 
     /** In a cluster from binaries, the check of all units reports the kubelet. */
     private Optional<Symptom> stopped(Seen seen, Cluster cluster) {
-        var fault = cluster.binaries().isEmpty() ? StartFault.ofNode(seen, cluster) : StartFault.ofRuntime(seen, cluster);
+        var fault =
+                cluster.binaries().isEmpty() ? StartFault.ofNode(seen, cluster) : StartFault.ofRuntime(seen, cluster);
         return fault.map(it -> new Symptom(error(seen.host().name(), it.what(), it.next(cluster))).root(it.rank()));
     }
 

@@ -27,7 +27,8 @@ public final class ContainerdCheck extends NamedCheck {
                 .map(fleet::seen)
                 .filter(seen -> seen.get(Roles.KUBELET).exists() && ContainerdNeed.isFromKha(seen, cluster))
                 .flatMap(seen -> finding(seen, cluster).stream())
-                .map(found -> new Symptom(found).root(found.severity() == Finding.Severity.ERROR ? Rank.SETTING : Rank.NONE))
+                .map(found ->
+                        new Symptom(found).root(found.severity() == Finding.Severity.ERROR ? Rank.SETTING : Rank.NONE))
                 .toList());
     }
 

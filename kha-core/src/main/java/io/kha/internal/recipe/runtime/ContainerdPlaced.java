@@ -55,8 +55,13 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
 
     /** The unit and the drop-in of a containerd that kha has sent, by their paths. Needs {@link #hostReads}. */
     public static Map<String, String> unitFiles(Seen seen, Cluster cluster) {
-        return ContainerdNeed.isFromKha(seen, cluster) && !seen.text(Notes.CONTAINERD).isEmpty()
-                ? Map.of(ContainerdNeed.UNIT, UNIT_TEXT, DigestDropIn.path(SERVICE), DigestDropIn.dropIn(digest(SentPrograms.of(seen))))
+        return ContainerdNeed.isFromKha(seen, cluster)
+                        && !seen.text(Notes.CONTAINERD).isEmpty()
+                ? Map.of(
+                        ContainerdNeed.UNIT,
+                        UNIT_TEXT,
+                        DigestDropIn.path(SERVICE),
+                        DigestDropIn.dropIn(digest(SentPrograms.of(seen))))
                 : Map.of();
     }
 
@@ -100,7 +105,11 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
                 && !SentPrograms.of(seen)
                         .differing(RuntimeProject.CONTAINERD, seen)
                         .isEmpty();
-        return seen.get(Roles.KUBELET).exists() && unit.exists() && !broken && !RuncOnKernel.failsNow(seen) && damagedRunc(seen).isEmpty();
+        return seen.get(Roles.KUBELET).exists()
+                && unit.exists()
+                && !broken
+                && !RuncOnKernel.failsNow(seen)
+                && damagedRunc(seen).isEmpty();
     }
 
     /** Says so if the runc that kha has sent was changed, and now does not run or starts no control plane. No drain could end then. */
@@ -111,7 +120,10 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
                 .filter(path -> sent.byPath().containsKey(path)
                         && sent.differing(RuntimeProject.CONTAINERD, seen).isEmpty())
                 .filter(path -> RuntimeProject.RUNC.told(seen).isEmpty()
-                        || Known.orElse(() -> Roles.isMaster(seen) && seen.get(RunningPods.READ).out().isBlank(), false))
+                        || Known.orElse(
+                                () -> Roles.isMaster(seen)
+                                        && seen.get(RunningPods.READ).out().isBlank(),
+                                false))
                 .map(path -> path + " is missing or damaged, so no container starts");
     }
 

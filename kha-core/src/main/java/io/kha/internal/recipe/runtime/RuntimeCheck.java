@@ -58,7 +58,9 @@ public final class RuntimeCheck {
     public static Optional<Decision> ofNode(Seen seen) {
         return disabled(seen, seen.text(ContainerdConfig.PATH))
                 .map(Decision.Refused.class::cast)
-                .map(it -> Decision.refused(it.where(), it.what(),
+                .map(it -> Decision.refused(
+                        it.where(),
+                        it.what(),
                         "put the node's earlier file back, or copy that of a node like it; or " + it.remedy()));
     }
 

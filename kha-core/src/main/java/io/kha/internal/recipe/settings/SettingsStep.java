@@ -159,7 +159,8 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         var works = !ops.isEmpty();
         for (var group : due) {
             // Without a founder, a first note would tell the other kubelets that they have missed a change.
-            if (group != SettingGroup.KUBELET || SettingNotes.inForce(group, seen, fleet).isPresent()) {
+            if (group != SettingGroup.KUBELET
+                    || SettingNotes.inForce(group, seen, fleet).isPresent()) {
                 ops.addAll(SettingNotes.write(group, SettingNotes.wanted(group, seen.host(), fleet), seen));
             }
         }

@@ -120,7 +120,8 @@ public final class Defaults {
     private static CommandAnswer grep(SimulatedHost host, List<String> argv, byte[] input) {
         if (argv.get(1).equals("-raqE")) {
             var matches = Pattern.compile(argv.get(2)).asPredicate();
-            return Program.failed(host.below(argv.get(3)).stream().map(host::text).anyMatch(matches) ? 0 : 1, "");
+            return Program.failed(
+                    host.below(argv.get(3)).stream().map(host::text).anyMatch(matches) ? 0 : 1, "");
         }
         if (argv.contains("--include=accept_ra")) {
             return Program.ok("/proc/sys/net/ipv6/conf/" + FleetParts.of(host).networkInterface + "/accept_ra:1\n");

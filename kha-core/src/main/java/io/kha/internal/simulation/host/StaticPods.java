@@ -51,13 +51,16 @@ public final class StaticPods {
 
     /** What kha's {@code pod-processes} prints. */
     public String commandLines(SimulatedHost host) {
-        return launches(host).stream().map(pod -> String.join("\t", pod.argv()) + "\n").collect(Collectors.joining());
+        return launches(host).stream()
+                .map(pod -> String.join("\t", pod.argv()) + "\n")
+                .collect(Collectors.joining());
     }
 
     /** Of two files that define a pod, the later one counts, as a copy does on a real host. */
     List<Launch> defined(SimulatedHost host) {
         var pods = new LinkedHashMap<String, List<Launch>>();
-        texts(host).map(text -> read.computeIfAbsent(text, StaticPods::parse))
+        texts(host)
+                .map(text -> read.computeIfAbsent(text, StaticPods::parse))
                 .filter(containers -> !containers.isEmpty())
                 .forEach(containers -> pods.put(containers.get(0).name(), containers));
         return pods.values().stream().flatMap(List::stream).toList();

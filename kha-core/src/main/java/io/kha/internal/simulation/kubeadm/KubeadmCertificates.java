@@ -64,7 +64,11 @@ public record KubeadmCertificates(SimulatedHost host) {
     /** Creates a certificate with its key anew. */
     public void issue(String path) {
         var name = path.replace(Trust.PKI, "").replace(".crt", "");
-        write(name, PAIRS.contains(name) ? pair(name) : Trust.issue(host, ClientCertificates.client(host.name(), ""), "etcd/ca"));
+        write(
+                name,
+                PAIRS.contains(name)
+                        ? pair(name)
+                        : Trust.issue(host, ClientCertificates.client(host.name(), ""), "etcd/ca"));
     }
 
     /** Creates the certificates and keys for a stacked etcd anew. */
@@ -90,7 +94,9 @@ public record KubeadmCertificates(SimulatedHost host) {
     public static CommandAnswer renew(SimulatedHost host, List<String> argv) {
         var name = argv.get(argv.indexOf("renew") + 1);
         var own = new KubeadmCertificates(host);
-        if (name.equals("all") && (host.file(StaticPods.FOLDER + "/etcd.yaml").exists() || host.file(Trust.PKI + "etcd/healthcheck-client.crt").exists())) {
+        if (name.equals("all")
+                && (host.file(StaticPods.FOLDER + "/etcd.yaml").exists()
+                        || host.file(Trust.PKI + "etcd/healthcheck-client.crt").exists())) {
             own.etcd();
         }
         var said = new StringBuilder();

@@ -166,8 +166,9 @@ final class KubeadmConfig {
         for (var name : flags.keySet()) {
             manifest = manifest.replaceAll(" *- --" + Pattern.quote(name) + "=.*\n", "");
         }
-        return manifest + flags.entrySet().stream()
-                .map(flag -> "        - " + new TextNode("--" + flag) + "\n")
-                .collect(Collectors.joining());
+        return manifest
+                + flags.entrySet().stream()
+                        .map(flag -> "        - " + new TextNode("--" + flag) + "\n")
+                        .collect(Collectors.joining());
     }
 }

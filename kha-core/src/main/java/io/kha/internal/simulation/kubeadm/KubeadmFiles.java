@@ -52,7 +52,8 @@ public record KubeadmFiles(SimulatedHost host) {
             for (var pod : Patches.TARGETS) {
                 var manifest = StaticPods.FOLDER + "/" + pod + ".yaml";
                 if (!path.equals(manifest)
-                        && (path.matches(StaticPods.FOLDER + "/[^./][^/]*") || !host.file(manifest).exists())
+                        && (path.matches(StaticPods.FOLDER + "/[^./][^/]*")
+                                || !host.file(manifest).exists())
                         && host.text(path).replace("\"", "").contains("\n  name: " + pod + "\n")) {
                     lines.append("copy " + pod + " " + path + "\n");
                 }
@@ -66,10 +67,12 @@ public record KubeadmFiles(SimulatedHost host) {
         var pattern = Pattern.compile(expression);
         return Stream.of("admin", "controller-manager", "scheduler", "kubelet")
                 .map(name -> "/etc/kubernetes/" + name + ".conf")
-                .flatMap(path -> host.text(path).lines()
+                .flatMap(path -> host.text(path)
+                        .lines()
                         .flatMap(line -> pattern.matcher(line).results())
                         .map(found -> path + ":" + found.group() + "\n"))
-                .collect(Collectors.joining("", "", Kubelet.KUBECONFIG + ": client-certificate: " + Kubelet.CERTIFICATE + "\n"));
+                .collect(Collectors.joining(
+                        "", "", Kubelet.KUBECONFIG + ": client-certificate: " + Kubelet.CERTIFICATE + "\n"));
     }
 
     /** kubeadm uses the kubeconfigs and certificates that it finds. */

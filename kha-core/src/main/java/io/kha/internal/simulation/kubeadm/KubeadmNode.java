@@ -135,9 +135,11 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
         write(
                 StaticPods.FOLDER + "/" + pod + ".yaml",
                 "0600",
-                KubeadmConfig.withExtraArgs(Json.text(pod + ".yaml", values)
-                        + Accounts.kubeadmsFlags(host, pod)
-                        + KubeadmConfig.networks(pod, cluster), cluster.path(section))
+                KubeadmConfig.withExtraArgs(
+                                Json.text(pod + ".yaml", values)
+                                        + Accounts.kubeadmsFlags(host, pod)
+                                        + KubeadmConfig.networks(pod, cluster),
+                                cluster.path(section))
                         + KubeadmConfig.extraVolumes(cluster.path(section)));
     }
 

@@ -38,7 +38,8 @@ public record KubeadmUpgrade(SimulatedHost host) {
         }
         var cluster = new KubeadmAddons(host).stored().put("kubernetesVersion", version);
         var local = Json.object();
-        Matches.of(PORT, host.text(StaticPods.FOLDER + "/kube-apiserver.yaml")).forEach(port -> local.put("bindPort", port));
+        Matches.of(PORT, host.text(StaticPods.FOLDER + "/kube-apiserver.yaml"))
+                .forEach(port -> local.put("bindPort", port));
         var config = Flags.value(arguments, "--config");
         var patches = config.isEmpty()
                 ? Flags.value(arguments, "--patches")

@@ -53,7 +53,9 @@ final class DnsAsDefined extends ApiCheck {
         if (changes.obstacles().isEmpty() && !changes.differences().isEmpty()) {
             findings.warning(
                     Sign.DIFFERS,
-                    "", "the DNS is not as defined: " + String.join("; ", changes.differences()), "apply the cluster");
+                    "",
+                    "the DNS is not as defined: " + String.join("; ", changes.differences()),
+                    "apply the cluster");
         }
     }
 }

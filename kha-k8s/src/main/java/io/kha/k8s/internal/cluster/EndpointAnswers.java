@@ -37,7 +37,8 @@ final class EndpointAnswers extends ApiCheck {
                     "",
                     "the API does not answer at its endpoint "
                             + cluster.endpoint().hostPort() + ": " + words(answer.status(), answer.body()),
-                    cluster.masters().stream().anyMatch(m -> api.api(own(m, cluster)).found())
+                    cluster.masters().stream()
+                                    .anyMatch(m -> api.api(own(m, cluster)).found())
                             ? "check the load balancer, and which host has the address"
                             : "check kube-apiserver and etcd on the masters, since none has a ready apiserver");
         }

@@ -31,7 +31,8 @@ final class HostPortsForwarded extends ApiCheck {
         for (var node : fleet.answering(NodesReady.nodes(fleet.cluster()))) {
             for (var pod : pods.on(node.name()).all()) {
                 HostPortRules.of(fleet.seen(node).get(HostPortRules.READ))
-                        .filter(rules -> rules.covers(Doc.instant(pod.condition("Ready").text("lastTransitionTime"))))
+                        .filter(rules ->
+                                rules.covers(Doc.instant(pod.condition("Ready").text("lastTransitionTime"))))
                         .ifPresent(rules -> compare(pod, rules, findings));
             }
         }

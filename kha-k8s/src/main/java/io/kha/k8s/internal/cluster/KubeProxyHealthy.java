@@ -44,7 +44,8 @@ final class KubeProxyHealthy extends ApiCheck {
         }
         var server = KubeProxyEndpoint.server(cluster);
         if (!config.get().isAt(server)) {
-            findings.error(Sign.DIFFERS, 
+            findings.error(
+                    Sign.DIFFERS,
                     "",
                     "kube-proxy uses the API at "
                             + String.join(", ", config.get().servers()) + ", not at " + server,

@@ -38,8 +38,9 @@ class ChecksTest {
     @Test
     void aHostPortWithoutItsRule() {
         assertEquals(
-                List.of("ERROR network/host-ports w1: the pod web/front has no NAT rule for its hostPort 80/TCP, as after a"
-                        + " firewall reload that flushes all rules: recreate the pod: kubectl -n web delete pod front"),
+                List.of(
+                        "ERROR network/host-ports w1: the pod web/front has no NAT rule for its hostPort 80/TCP, as after a"
+                                + " firewall reload that flushes all rules: recreate the pod: kubectl -n web delete pod front"),
                 hostPorts(false, "btime 10 90"));
         assertEquals(List.of(), hostPorts(false, "tcp dport 80 dnat to 10.244.0.4:80\nbtime 10 90"));
         assertEquals(List.of(), hostPorts(true, "btime 10 90"));
@@ -65,9 +66,10 @@ class ChecksTest {
                 + " status: {conditions: [{type: Available, status: 'False', reason: ServiceNotFound}]}}";
         var given = healthy().there(AggregatedApis.PATH, ApiDocs.list(broken, broken.replace("False", "True")));
         assertEquals(
-                List.of("WARNING api/aggregated: the APIService v1.example.org is unavailable, so deleted namespaces stay"
-                        + " Terminating: ServiceNotFound: check the pods of the Service web/api; if it is gone for good,"
-                        + " run `kubectl delete apiservice v1.example.org`"),
+                List.of(
+                        "WARNING api/aggregated: the APIService v1.example.org is unavailable, so deleted namespaces stay"
+                                + " Terminating: ServiceNotFound: check the pods of the Service web/api; if it is gone for good,"
+                                + " run `kubectl delete apiservice v1.example.org`"),
                 found(new AggregatedApis(), given));
     }
 
