@@ -77,7 +77,8 @@ final class Redundancy {
         }
         groups.sort(Comparator.comparingInt(Group::leastSpare));
         int least = Math.max(0, groups.get(0).leastSpare());
-        boolean known = groups.stream().anyMatch(group -> group.mostSpare() <= least);
+        boolean unprobed = !usesEndpoint() && least > 0;
+        boolean known = !unprobed && groups.stream().anyMatch(group -> group.mostSpare() <= least);
         var trouble = groups.stream()
                 .filter(group -> group.failed() > 0 || (group.equals(etcd) && etcd.all() == 2))
                 .map(Group::words)
@@ -87,7 +88,7 @@ final class Redundancy {
                 && status.hosts().stream().allMatch(host -> host.ready().isEmpty())) {
             return unknown();
         }
-        var limit = Optional.of(groups.get(0).words()).filter(any -> least == 0 || !known);
+        var limit = Optional.of(unprobed ? "kha has not probed the endpoint in use" : groups.get(0).words()).filter(any -> least == 0 || !known);
         return new Health(
                 trouble.isPresent() ? State.DEGRADED : State.HEALTHY,
                 known ? OptionalInt.of(least) : OptionalInt.empty(),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Finding;
+import io.kha.Secret;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.LeafRequest;
@@ -45,7 +46,8 @@ class CertificatesTest {
         var generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(1024);
         issuer = new Issuer(new SecureRandom(), generator::generateKeyPair);
-        ca = issuer.authority("test", Duration.ofDays(3650), now.minus(Duration.ofDays(3000)));
+        var master = lab.fleet.host("ip-10-0-0-1");
+        ca = CertificateAuthority.of(master.text(PKI + "ca.crt"), Secret.of(master.text(PKI + "ca.key")));
     }
 
     /** A certificate that lives so long and has so much left. */
@@ -131,7 +133,8 @@ class CertificatesTest {
     @Test
     void an_authority_and_etcds_own_have_remedies_of_their_own() {
         var old = issuer.authority("old", DAY.multipliedBy(3650), now.minus(DAY.multipliedBy(3640)));
-        write("ip-10-0-0-1", PKI + "front-proxy-ca.crt", old.certificate());
+        var trusted = PKI + "front-proxy-ca.crt";
+        write("ip-10-0-0-1", trusted, old.certificate() + lab.fleet.host("ip-10-0-0-1").text(trusted));
         write("ip-10-0-0-2", PKI + "etcd/server.crt", year(DAY));
         write("ip-10-0-0-3", PKI + "apiserver-etcd-client.crt", year(DAY));
         var remedies = findings().stream().collect(Collectors.toMap(Finding::host, Finding::remedy));

@@ -192,6 +192,12 @@ class HealthTest {
                 c -> c.masters(hosts(2, 3)));
     }
 
+    @Test
+    void anEndpointThatIsNotProbedPromisesNoTolerance() {
+        var health = kha.status(INIT.with(c -> c.endpoint(Endpoint.vip("10.0.0.80")))).health();
+        assertTrue(health.toString().contains("kha has not probed the endpoint in use"), health::toString);
+    }
+
     @ParameterizedTest
     @MethodSource("refusedEdits")
     void anEditThatPlansRefuseOnlyDiffers_andHidesNoFailure(Consumer<Cluster.Builder> edit) {

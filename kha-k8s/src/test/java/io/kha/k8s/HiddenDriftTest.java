@@ -63,18 +63,18 @@ class HiddenDriftTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"350, kube-scheduler, m1 m2 m3", "350, kube-apiserver, m1 m3", "400, etcd, m1 m2 m3"})
-    void aRenewalGoesAroundALostFile(int days, String pod, String renewed) {
+    @CsvSource({"350, kube-scheduler, m1 m2 m3", "350, kube-apiserver, m1 m3", "400, etcd, m1 m2 m3", "350, pki/front-proxy-client.key, m1 m3", "350, scheduler.conf, m1 m3"})
+    void aRenewalGoesAroundALostFile(int days, String lost, String renewed) {
         var fleet = Built.fleet(CLUSTER);
         var path = "/etc/kubernetes/pki/apiserver.crt";
         var names = List.of("m1", "m2", "m3");
         var before = names.stream().map(it -> fleet.host(it).text(path)).toList();
         fleet.advance(Duration.ofDays(days));
-        fleet.host("m2").delete(HandEdit.manifest(pod));
+        fleet.host("m2").delete(lost.contains(".") ? "/etc/kubernetes/" + lost : HandEdit.manifest(lost));
         try (var kha = Built.kha(fleet)) {
             var plan = kha.renew(CLUSTER);
             assertEquals(
-                    !pod.equals("kube-scheduler"), plan.problems().toString().contains("m2 lacks"));
+                    !lost.equals("kube-scheduler"), plan.problems().toString().contains("m2 lacks"));
             kha.apply(plan).orThrow();
             assertEquals(
                     renewed,

@@ -29,7 +29,7 @@ final class FilesCheck implements Check {
                     + "|/usr/bin/(kubeadm|kubectl|kubelet(\\.next)?)|/usr/local/bin/etcd(ctl|utl|\\.new)?|/opt/(kubernetes|cni)/bin(/.*)?"
                     + "|/usr/local/(bin/(containerd(-shim-runc-v2)?|ctr)|sbin/runc|lib/systemd/system/containerd\\.service)"
                     + "|/(root|home/[^/]+)/\\.kube(/config)?|/var/log/kubernetes(/audit(/.*)?)?"
-                    + "|/var/lib/kubelet(/(pki(/.*)?|config\\.(yaml|json)|kubeadm-flags\\.env))?|.*/10-kubeadm\\.conf"
+                    + "|/var/lib/kubelet(/(pki(/.*)?|config\\.(yaml|json)|instance-config\\.yaml|kubeadm-flags\\.env))?|.*/10-kubeadm\\.conf"
                     + "|/etc/systemd/system/(kubelet|flanneld|kube-(apiserver|controller-manager|scheduler|proxy))\\.service"
                     + "|/etc/(hosts|fstab|containerd/config\\.toml|docker/daemon\\.json)"
                     + "|/etc/(selinux/config|cloud/templates/hosts\\.debian\\.tmpl|sysconfig/flanneld|etcd/etcd\\.conf)");

@@ -8,6 +8,15 @@ public interface NeedsControlPlane {
         return true;
     }
 
+    /** Whether it checks the definition's endpoint, which the cluster may not use yet. */
+    default boolean checksEndpoint() {
+        return false;
+    }
+
+    static boolean isOfEndpoint(Check check) {
+        return check instanceof NeedsControlPlane own && own.checksEndpoint();
+    }
+
     static boolean is(Check check) {
         return check instanceof NeedsControlPlane own && own.needsControlPlane();
     }

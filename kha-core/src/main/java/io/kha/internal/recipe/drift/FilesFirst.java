@@ -28,25 +28,43 @@ public final class FilesFirst {
     /** These decide by the nodes as they are before the plan, or do not wait for their repair. */
     private static final List<StepId> LATER = List.of(StepId.STACKED_FLAGS, StepId.SETTINGS_KUBELET_CERTIFICATE);
 
-    public static final Unrepaired LOST =
+    private static final Unrepaired LOST =
             (host, fleet) -> Known.asked(() -> lost(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()))
                     .orElse(List.of());
 
+    /** A renewal restarts the control plane, which would not come back without a certificate or a kubeconfig either. */
+    public static final Unrepaired FOR_RENEWAL = (host, fleet) -> Lists.concat(
+            LOST.files(host, fleet),
+            Known.orElse(() -> lostCredentials(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()), List.<String>of()));
+
     private FilesFirst() {}
+
+    private static List<String> lostCredentials(Seen seen, Cluster cluster) {
+        return NodeFile.of(seen, cluster).stream()
+                .filter(file -> file.kind() == NodeFile.Kind.CERTIFICATE || file.kind() == NodeFile.Kind.KUBECONFIG)
+                .filter(file -> !file.isOnlyForKubeadm())
+                .map(NodeFile::path)
+                .filter(path -> isLost(path, LostFiles.listed(seen, "whole")))
+                .toList();
+    }
+
+    private static boolean isLost(String path, List<String> whole) {
+        return !whole.contains(path) && !whole.contains(Notes.BEFORE_KUBEADM + path);
+    }
 
     /** A renewal goes around such nodes, as long as most masters can serve. */
     public static List<Problem> ofRenewal(Reviewer.Draft plan) {
         var fleet = plan.fleet();
         var masters = fleet.cluster().masters();
         var stopped = fleet.answering(Where.nodes(fleet.cluster())).stream()
-                .filter(host -> LOST.stops(host, fleet))
+                .filter(host -> FOR_RENEWAL.stops(host, fleet))
                 .toList();
         boolean serves = 2 * stopped.stream().filter(masters::contains).count() < masters.size();
         return stopped.stream()
                 .map(host -> new Problem(
                         serves ? Problem.Severity.WARNING : Problem.Severity.ERROR,
                         host.name(),
-                        host.name() + " lacks " + Lists.few(LOST.files(host, fleet))
+                        host.name() + " lacks " + Lists.few(FOR_RENEWAL.files(host, fleet))
                                 + ", so its renewal cannot be completed",
                         "apply " + Remedy.NEW_PLAN.in(fleet)
                                 + ", which writes lost files and renews certificates, even expired ones"))
@@ -110,7 +128,7 @@ public final class FilesFirst {
             return List.of();
         }
         return Lists.with(paths, Roles.KUBELET.path()).stream()
-                .filter(path -> !whole.contains(path) && !whole.contains(Notes.BEFORE_KUBEADM + path))
+                .filter(path -> isLost(path, whole))
                 .toList();
     }
 }

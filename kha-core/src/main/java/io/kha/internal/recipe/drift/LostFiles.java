@@ -100,9 +100,7 @@ final class LostFiles implements Comparison {
         var all = new ArrayList<Drift>();
         if (NodeFile.areKnown(fleet.cluster())) {
             for (var file : on(seen, fleet.cluster())) {
-                // Only kubeadm reads these.
-                var kind = file.path().equals(StaticPods.INSTANCE_CONFIG)
-                                || file.name().equals("etcd-healthcheck-client")
+                var kind = file.isOnlyForKubeadm()
                         ? Drift.Kind.EDITED
                         : Drift.Kind.BROKEN;
                 var remedy = file.kind() == NodeFile.Kind.SHARED

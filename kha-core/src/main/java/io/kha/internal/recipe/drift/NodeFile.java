@@ -33,6 +33,11 @@ record NodeFile(String path, Kind kind, String name) {
         KUBELET
     }
 
+    /** Whether no running component reads the file. */
+    boolean isOnlyForKubeadm() {
+        return path.equals(StaticPods.INSTANCE_CONFIG) || name.equals("etcd-healthcheck-client");
+    }
+
     static boolean areKnown(Cluster cluster) {
         return cluster.binaries().isEmpty() && Release.of(cluster).isMaintained();
     }

@@ -118,4 +118,9 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
                         .map(line -> line.replaceFirst(".*: ", ""))
                         .orElse("no connection");
     }
+
+    @Override
+    public boolean checksEndpoint() {
+        return true;
+    }
 }

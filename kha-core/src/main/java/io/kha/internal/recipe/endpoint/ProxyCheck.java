@@ -58,4 +58,9 @@ public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
         }
         return Symptom.differences(findings, it -> outdated.contains(it.host()));
     }
+
+    @Override
+    public boolean checksEndpoint() {
+        return true;
+    }
 }

@@ -32,4 +32,9 @@ public final class ReadyApiserversCheck extends NamedCheck implements NeedsContr
                         "apply a plan, or run `systemctl start " + ReadyApiserversListed.UNIT.name() + "` on the host"))
                 .toList();
     }
+
+    @Override
+    public boolean checksEndpoint() {
+        return true;
+    }
 }

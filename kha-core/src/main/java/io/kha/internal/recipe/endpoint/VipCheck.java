@@ -102,4 +102,9 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
         }
         return findings;
     }
+
+    @Override
+    public boolean checksEndpoint() {
+        return true;
+    }
 }

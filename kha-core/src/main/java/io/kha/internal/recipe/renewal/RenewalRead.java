@@ -68,7 +68,7 @@ public final class RenewalRead extends NamedStep implements BatchedStep, Disrupt
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var marker = (fleet.cluster().binaries().isPresent() ? UNITS : ServingCertificate.UNREAD).read();
-        if (!seen.get(marker).exists() || !Roles.isNode(seen) || FilesFirst.LOST.stops(seen.host(), fleet)) {
+        if (!seen.get(marker).exists() || !Roles.isNode(seen) || FilesFirst.FOR_RENEWAL.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
         var ops = fleet.cluster().binaries().isPresent()

@@ -40,9 +40,9 @@ public final class RenewalRecipe {
                 Placement.on(nodes, new NodeFilesWhole()),
                 Order.oneAtATime(hosts, new LeavesRenewed()),
                 Placement.on(Where.kubeadm(masters), new KubeadmExpired()),
-                Placement.on(Where.kubeadm(nodes), new KubeletExpired(FilesFirst.LOST)),
-                Placement.on(Where.kubeadm(nodes), new NodeBack(FilesFirst.LOST)),
-                Order.oneAtATime(Where.kubeadm(masters), new KubeadmRenewed(FilesFirst.LOST)),
+                Placement.on(Where.kubeadm(nodes), new KubeletExpired(FilesFirst.FOR_RENEWAL)),
+                Placement.on(Where.kubeadm(nodes), new NodeBack(FilesFirst.FOR_RENEWAL)),
+                Order.oneAtATime(Where.kubeadm(masters), new KubeadmRenewed(FilesFirst.FOR_RENEWAL)),
                 Order.oneAtATime(Where.when(units, masters), RenewalRead.CONTROL_PLANE),
                 Order.oneAtATime(nodes, RenewalRead.NODE),
                 Placement.on(masters, KubectlUsers.renewing()));

@@ -194,6 +194,11 @@ public final class OlderApi {
         }
 
         @Override
+        public boolean checksEndpoint() {
+            return NeedsControlPlane.isOfEndpoint(check);
+        }
+
+        @Override
         public String id() {
             return check.id();
         }

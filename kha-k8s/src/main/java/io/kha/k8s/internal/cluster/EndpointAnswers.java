@@ -72,4 +72,9 @@ final class EndpointAnswers extends ApiCheck {
     private static String words(int status, String body) {
         return status == 0 ? body : "the answer is " + status;
     }
+
+    @Override
+    public boolean checksEndpoint() {
+        return true;
+    }
 }
