@@ -88,7 +88,11 @@ final class Redundancy {
                 && status.hosts().stream().allMatch(host -> host.ready().isEmpty())) {
             return unknown();
         }
-        var limit = Optional.of(unprobed ? "kha has not probed the endpoint in use" : groups.get(0).words()).filter(any -> least == 0 || !known);
+        var limit = Optional.of(
+                        unprobed
+                                ? "kha has not probed the endpoint in use"
+                                : groups.get(0).words())
+                .filter(any -> least == 0 || !known);
         return new Health(
                 trouble.isPresent() ? State.DEGRADED : State.HEALTHY,
                 known ? OptionalInt.of(least) : OptionalInt.empty(),

@@ -134,7 +134,10 @@ class CertificatesTest {
     void an_authority_and_etcds_own_have_remedies_of_their_own() {
         var old = issuer.authority("old", DAY.multipliedBy(3650), now.minus(DAY.multipliedBy(3640)));
         var trusted = PKI + "front-proxy-ca.crt";
-        write("ip-10-0-0-1", trusted, old.certificate() + lab.fleet.host("ip-10-0-0-1").text(trusted));
+        write(
+                "ip-10-0-0-1",
+                trusted,
+                old.certificate() + lab.fleet.host("ip-10-0-0-1").text(trusted));
         write("ip-10-0-0-2", PKI + "etcd/server.crt", year(DAY));
         write("ip-10-0-0-3", PKI + "apiserver-etcd-client.crt", year(DAY));
         var remedies = findings().stream().collect(Collectors.toMap(Finding::host, Finding::remedy));

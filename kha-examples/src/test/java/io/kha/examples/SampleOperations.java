@@ -175,6 +175,11 @@ final class SampleOperations {
         var fleet = fleet();
         try (var kha = over(fleet)) {
             apply(kha, kha.plan(packaged));
+            var instanceConfig = "/var/lib/kubelet/instance-config.yaml";
+            var socket = fleet.host(WORKER.name()).text(instanceConfig);
+            fleet.host(WORKER.name()).delete(instanceConfig);
+            add(kha.plan(packaged));
+            fleet.host(WORKER.name()).write(instanceConfig, socket);
             add(kha.plan(packaged.with(c -> c.kubernetes("1.37.0").kubeadm(k -> k.timeout(Duration.ofMinutes(15))))));
             fleet.host(WORKER.name()).write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--max-pods=50\n");
             add(kha.plan(packaged.with(c -> c.kubernetes("1.37.0").programs(Programs.folder(folder)))));

@@ -194,7 +194,8 @@ class HealthTest {
 
     @Test
     void anEndpointThatIsNotProbedPromisesNoTolerance() {
-        var health = kha.status(INIT.with(c -> c.endpoint(Endpoint.vip("10.0.0.80")))).health();
+        var health = kha.status(INIT.with(c -> c.endpoint(Endpoint.vip("10.0.0.80"))))
+                .health();
         assertTrue(health.toString().contains("kha has not probed the endpoint in use"), health::toString);
     }
 

@@ -63,7 +63,13 @@ class HiddenDriftTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"350, kube-scheduler, m1 m2 m3", "350, kube-apiserver, m1 m3", "400, etcd, m1 m2 m3", "350, pki/front-proxy-client.key, m1 m3", "350, scheduler.conf, m1 m3"})
+    @CsvSource({
+        "350, kube-scheduler, m1 m2 m3",
+        "350, kube-apiserver, m1 m3",
+        "400, etcd, m1 m2 m3",
+        "350, pki/front-proxy-client.key, m1 m3",
+        "350, scheduler.conf, m1 m3"
+    })
     void aRenewalGoesAroundALostFile(int days, String lost, String renewed) {
         var fleet = Built.fleet(CLUSTER);
         var path = "/etc/kubernetes/pki/apiserver.crt";

@@ -103,7 +103,10 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var shown = explained.stream().map(Symptom::finding).toList();
         // An endpoint that is not in use yet cannot fail.
         boolean moves = status.hasNewEndpoint(facts);
-        var ofEndpoint = checks.stream().filter(NeedsControlPlane::isOfEndpoint).map(Check::id).toList();
+        var ofEndpoint = checks.stream()
+                .filter(NeedsControlPlane::isOfEndpoint)
+                .map(Check::id)
+                .toList();
         var judged = clean.stream()
                 .map(it -> moves && ofEndpoint.contains(it.finding().check())
                         ? new Symptom(it.finding(), Symptom.Sign.DIFFERS)

@@ -178,6 +178,11 @@ public record Release(Version version) {
         return !since(25) && version().patch() < moved;
     }
 
+    /** Whether the kubelet can use Docker. */
+    public boolean hasDockershim() {
+        return !since(24);
+    }
+
     /** Whether kubeadm needs {@code crictl} on hosts with another runtime than Docker (kubernetes/kubeadm#3064). */
     public boolean needsCrictl() {
         return !since(31);

@@ -35,7 +35,9 @@ public final class FilesFirst {
     /** A renewal restarts the control plane, which would not come back without a certificate or a kubeconfig either. */
     public static final Unrepaired FOR_RENEWAL = (host, fleet) -> Lists.concat(
             LOST.files(host, fleet),
-            Known.orElse(() -> lostCredentials(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()), List.<String>of()));
+            Known.orElse(
+                    () -> lostCredentials(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()),
+                    List.<String>of()));
 
     private FilesFirst() {}
 

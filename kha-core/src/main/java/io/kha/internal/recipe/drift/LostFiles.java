@@ -100,9 +100,7 @@ final class LostFiles implements Comparison {
         var all = new ArrayList<Drift>();
         if (NodeFile.areKnown(fleet.cluster())) {
             for (var file : on(seen, fleet.cluster())) {
-                var kind = file.isOnlyForKubeadm()
-                        ? Drift.Kind.EDITED
-                        : Drift.Kind.BROKEN;
+                var kind = file.isOnlyForKubeadm() ? Drift.Kind.EDITED : Drift.Kind.BROKEN;
                 var remedy = file.kind() == NodeFile.Kind.SHARED
                         ? "apply a plan, which copies it from another master; if none has it, take it from a backup"
                         : APPLY;

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.definition.NormalForm;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.HostUnit;
@@ -19,6 +20,7 @@ import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.runtime.ImageMirrors;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeletUnit;
@@ -106,7 +108,11 @@ final class OwnFiles implements Comparison {
 
     private static Map<String, Object> related(String definition) {
         var fields = new HashMap<>(Documents.fields(definition));
+        // Until Docker ends, the version decides the runtime, and with it how nginx runs.
+        var old = KubeletSkew.version(String.valueOf(fields.get("kubernetes")))
+                .filter(version -> new Release(version).hasDockershim());
         fields.keySet().removeAll(UNRELATED);
+        old.ifPresent(version -> fields.put("kubernetes", version.toString()));
         return fields;
     }
 
