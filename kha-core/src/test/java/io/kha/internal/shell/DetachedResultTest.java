@@ -3,6 +3,7 @@ package io.kha.internal.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +54,7 @@ class DetachedResultTest {
         var process = new ProcessBuilder("bash", "-c", HOST + Script.text("run"), folder + "/run")
                 .redirectErrorStream(true)
                 .start();
-        assertEquals("", new String(process.getInputStream().readAllBytes()));
+        assertEquals("", new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         process.waitFor(20, TimeUnit.SECONDS);
         assertEquals(
                 List.of(

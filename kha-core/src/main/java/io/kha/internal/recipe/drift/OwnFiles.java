@@ -125,7 +125,9 @@ final class OwnFiles implements Comparison {
         writers(seen.host(), fleet.cluster()).forEach(step -> {
             if (Known.orElse(() -> step.decide(seen, fleet), Decision.satisfied()) instanceof Decision.Change change) {
                 for (var write : Lists.only(Op.WriteFile.class, change.ops())) {
-                    if (write.content() instanceof Content.Text text) {
+                    // A recipe may go without the step, so only the plan can tell that its file is missing.
+                    var present = Known.orElse(() -> seen.text(write.path()), "");
+                    if (write.content() instanceof Content.Text text && !present.isEmpty()) {
                         wanted.put(write.path(), text.text());
                     }
                 }

@@ -33,7 +33,7 @@ public final class StaleMasters {
     private static boolean isBehind(Seen master, Seen other) {
         return RotationNote.of(master).filter(note -> !note.isOver()).stream()
                 .flatMap(note -> note.keys().stream())
-                .anyMatch(key -> new RotatedKey(key).hasEnded(other, master));
+                .anyMatch(key -> new RotatedKey(key).hasEnded(/* master= */ other, /* other= */ master));
     }
 
     public static String remedy(String names, Fleet fleet) {
