@@ -18,6 +18,7 @@ import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.recipe.base.Notes;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,18 @@ class PlanOriginTest extends WithSeededHosts {
                     .replaceFirst("(?s)\"origin\" : \\{.*?\n  },", "");
             refused(earlier, "may be for another definition");
         }
+    }
+
+    @Test
+    void aBuildThatEndedUnrecordedIsNotTakenForAnotherDefinition() {
+        var plan = planWith(c -> c.system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("first")))));
+        kha.apply(plan).orThrow();
+        fleet.host("m1").delete(Notes.HISTORY);
+
+        var again = kha.apply(Plan.read(plan.cluster(), plan.toJson())).orThrow();
+
+        assertEquals(0, again.changes());
+        assertEquals(1, kha.history(plan.cluster()).size());
     }
 
     @Test

@@ -111,12 +111,14 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
             return Optional.empty();
         }
         // Without a history nothing tells whether it has run, and a first run can change hosts before there is one.
-        boolean unknown = plan.revision() == 0 || History.of(fleet).newest().isEmpty();
-        if (unknown && !now.isEmpty()) {
+        boolean noHistory = History.of(fleet).newest().isEmpty();
+        boolean hasDigest = !PlanOrigin.of(plan).definition().isEmpty();
+        // A build is recorded only after its last step, so its controller can die with all done and nothing recorded.
+        boolean builds = plan.steps().stream().anyMatch(step -> step.id().equals(StepId.HOST_IDENTITY.id()));
+        if (now.isEmpty() ? noHistory && hasDigest && builds : noHistory || plan.revision() == 0) {
             return Optional.empty();
         }
         var form = form(fleet);
-        boolean hasDigest = !PlanOrigin.of(plan).definition().isEmpty();
         boolean hasRun = History.of(fleet).entries().stream()
                 .filter(run -> run.number() > plan.revision())
                 .anyMatch(run -> (isRunOf(plan, run) && (hasDigest || run.ended()))
