@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.AutomaticReboots;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
@@ -61,6 +62,7 @@ public final class HostFacts extends NamedStep implements Reviewer {
         }
         ClosedPorts.read(scope.host(), scope.cluster()).ifPresent(reads::add); // for the plan's warnings
         reads.addAll(FlagFiles.reads(scope.host(), scope.cluster())); // the same
+        reads.addAll(AutomaticReboots.READS); // the same
         return reads;
     }
 
@@ -189,6 +191,9 @@ public final class HostFacts extends NamedStep implements Reviewer {
 
     @Override
     public Review review() {
-        return new Review(Topic.FILES_OF_FLAGS, plan -> Lists.concat(MissingFiles.problems(plan), small(plan.fleet())));
+        return new Review(
+                Topic.FILES_OF_FLAGS,
+                plan -> Lists.concat(
+                        MissingFiles.problems(plan), small(plan.fleet()), AutomaticReboots.warnings(plan.fleet())));
     }
 }

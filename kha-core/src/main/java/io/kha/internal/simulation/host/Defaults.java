@@ -60,6 +60,7 @@ public final class Defaults {
             return Program.ok("");
         });
         fleet.program("apt-cache", Defaults::aptCache);
+        fleet.program("apt-config", (host, argv, input) -> Program.ok(""));
         Containerd.register(fleet);
     }
 
