@@ -23,5 +23,4 @@ expect:
 asks:
   - "m1 File[path=/etc/kubernetes/pki/ca.key, depth=SECRET]"
   - "m1 File[path=/etc/kubernetes/pki/front-proxy-ca.key, depth=SECRET]"
-  - "m1 File[path=/etc/kubernetes/pki/front-proxy-ca.crt, depth=TEXT]"
   - "m1 File[path=/etc/kubernetes/pki/etcd/ca.key, depth=SECRET]"

@@ -230,6 +230,71 @@ class DuringRotationTest {
         assertEquals(List.of(), kha.status(outdated).unfinished());
     }
 
+    @Test
+    void aMasterThatDiedBeforeItGotTheNewKeyIsStale() {
+        interrupt(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.SERVICE_ACCOUNTS), m1, "-new.key");
+        var outdated = cluster;
+        replaceFirstMaster();
+        apply(kha.plan(cluster)).orThrow();
+        rotateTokenKey(Rotation.values());
+        comesBackStale(outdated);
+    }
+
+    @Test
+    void aMasterIsStaleDuringAndAfterASecondRotation() {
+        rotateTokenKey(Rotation.TRUST_BOTH);
+        var outdated = cluster;
+        replaceFirstMaster();
+        apply(kha.plan(cluster)).orThrow();
+        rotateTokenKey(Rotation.ISSUE_NEW, Rotation.DISTRUST_OLD, Rotation.TRUST_BOTH);
+        comesBackStale(outdated);
+        dies(m1);
+        apply(kha.plan(cluster)).orThrow(); // its kubelet has registered again
+        rotateTokenKey(Rotation.ISSUE_NEW, Rotation.DISTRUST_OLD);
+        comesBackStale(outdated);
+        apply(kha.plan(cluster)).orThrow();
+        assertEquals(List.of(), kha.status(outdated).unfinished());
+    }
+
+    @Test
+    void aMasterThatLeftBeforeTheRotationIsStale_evenAgainstOneOther() {
+        var outdated = cluster;
+        replaceFirstMaster();
+        apply(kha.plan(cluster)).orThrow();
+        rotateFrom(Rotation.TRUST_BOTH);
+        comesBackStale(outdated);
+        dies(m3);
+        assertEquals(List.of(m1.name()), kha.status(outdated).unfinished().get(0).hosts());
+    }
+
+    @Test
+    void aWrongCaOnOneMasterAndALostHistoryOnAnotherMakeNoneStale() {
+        fleet.host(m1.name()).write(PKI + "front-proxy-ca.crt", text(m1, PKI + "ca.crt"));
+        fleet.host(m2.name()).delete("/var/lib/kha/history.json.gz");
+        assertEquals(List.of(), kha.status(cluster).unfinished());
+    }
+
+    private void rotateTokenKey(Rotation... stages) {
+        for (var stage : stages) {
+            apply(kha.rotate(cluster, stage, Rotation.Key.SERVICE_ACCOUNTS)).orThrow();
+        }
+    }
+
+    private void comesBackStale(Cluster outdated) {
+        fleet.boot(fleet.host(m1.name()));
+        var work = kha.status(outdated).unfinished();
+        assertEquals(
+                List.of("removal[" + m1 + "]"),
+                work.stream().map(it -> it.kind() + it.hosts()).toList());
+        var remedy = work.get(0).remedy();
+        for (var plan : List.of(kha.plan(outdated), kha.renew(outdated), kha.rotate(outdated, Rotation.TRUST_BOTH))) {
+            assertTrue(plan.errors().toString().contains(remedy), plan::summary);
+            assertFalse(plan.problems().toString().contains("the stage"), plan::summary);
+        }
+        var findings = kha.verify(outdated).findings().toString();
+        assertTrue(findings.contains(remedy), findings);
+    }
+
     @ParameterizedTest
     @EnumSource(Rotation.class)
     void aDeadMasterIsOneError_afterOneRound(Rotation next) {

@@ -39,7 +39,7 @@ class WrappedStepsTest {
                     .orThrow();
         }
         var wrapped = Recipe.of(Recipe.standard(null).placements().stream()
-                .map(p -> p.step().id().equals("pki/service-accounts")
+                .map(p -> p.step().id().equals("rotation/keys")
                         ? new Placement(new Wrapper(p.step()), p.where(), p.after(), p.rolling(), p.gate())
                         : p)
                 .toList());

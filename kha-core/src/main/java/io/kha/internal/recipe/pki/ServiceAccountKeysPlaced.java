@@ -8,7 +8,6 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
@@ -20,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Puts the key pair for service-account tokens on every master. The public key is written last and shows that both files exist. */
-public final class ServiceAccountKeysPlaced extends FixedReadsStep implements Reviewer {
+public final class ServiceAccountKeysPlaced extends FixedReadsStep {
     private static final String KEY = PkiFiles.TOKEN_KEY;
     private static final String PUBLIC = PkiFiles.TOKEN_PUBLIC_KEY;
 
@@ -117,10 +116,5 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep implements Re
             }
             return ServiceAccountKeys.of(key);
         });
-    }
-
-    @Override
-    public Review review() {
-        return new Review(Topic.ROTATION, RotationNote::review);
     }
 }

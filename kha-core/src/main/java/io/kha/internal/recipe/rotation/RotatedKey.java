@@ -23,10 +23,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files of a key under rotation. The usual file of trust gets both certificates, the signer's first; masters keep the old and the new aside. */
 record RotatedKey(Rotation.Key key) {
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN [A-Z ]+-----([^-]+)-----END");
+
 
     Optional<CaFiles> authority() {
         return CaFiles.of(key);
@@ -107,9 +110,22 @@ record RotatedKey(Rotation.Key key) {
         return master.file(aside("new.pem")).exists();
     }
 
-    /** The reads for {@link #hasEnded}. */
+    /** The reads for {@link #hasEnded} and {@link #knownTo}. */
     Stream<Read<?>> endReads() {
-        return Stream.of(Read.text(trusted()), Read.text(aside("new.pem")));
+        return publicFiles().map(Read::text);
+    }
+
+    private Stream<String> publicFiles() {
+        return Stream.of(trusted(), aside("old.pem"), aside("new.pem"));
+    }
+
+    /** The CAs or public keys that a master trusts or has aside. */
+    List<String> knownTo(Seen master) {
+        return publicFiles().map(master::text).flatMap(RotatedKey::blocks).toList();
+    }
+
+    static Stream<String> blocks(String pem) {
+        return BLOCK.matcher(pem).results().map(block -> block.group(1).replaceAll("\\s", ""));
     }
 
     /** Whether a master trusts only the key that another still has aside, and has cleared its own copy. */

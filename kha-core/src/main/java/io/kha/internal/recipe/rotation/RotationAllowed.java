@@ -64,7 +64,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         var reads = new ArrayList<>(Pending.versionReads());
         reads.add(Read.text(Notes.RESTORE_BEGUN));
         reads.add(Pending.UPGRADE.read());
-        reads.addAll(Ownership.READS);
+        reads.addAll(scope.cluster().masters().contains(scope.host()) ? StaleMasters.READS : Ownership.READS);
         reads.addAll(List.of(Read.text(Names.INIT_DOCUMENT), Read.text(Names.JOIN_DOCUMENT)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(EtcdMember.of(scope).membersRead());
@@ -81,6 +81,10 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (foreign.isPresent()) {
             return Decision.refused(
                     foreign.get().where(), foreign.get().what(), foreign.get().remedy());
+        }
+        var stale = cluster.masters().contains(seen.host()) ? StaleMasters.refusal(fleet) : Optional.<Decision>empty();
+        if (stale.isPresent()) {
+            return stale.get();
         }
         if (note.isEmpty() && stage == Rotation.DISTRUST_OLD) {
             return Decision.satisfied(); // like any stage that is run again

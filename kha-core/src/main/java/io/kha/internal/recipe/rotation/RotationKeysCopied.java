@@ -7,6 +7,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * Gives a master that joins during a rotation the keys and CA bundles of a running one. kubeadm signs with the first certificate of a
  * bundle, which is the signer's in every stage.
  */
-public final class RotationKeysCopied extends NamedStep implements MaintenanceStep {
+public final class RotationKeysCopied extends NamedStep implements MaintenanceStep, Reviewer {
     public RotationKeysCopied() {
         super(StepId.ROTATION_KEYS, "a joining master has the keys of the rotation");
     }
@@ -38,8 +39,7 @@ public final class RotationKeysCopied extends NamedStep implements MaintenanceSt
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<>(Roles.reads());
-        reads.add(RotationNote.READ);
+        var reads = new ArrayList<>(StaleMasters.READS);
         paths(scope.cluster()).map(Read::file).forEach(reads::add);
         return reads;
     }
@@ -66,6 +66,11 @@ public final class RotationKeysCopied extends NamedStep implements MaintenanceSt
                         to.host().name(),
                         "these files are not the cluster's: " + String.join(", ", foreign),
                         "move them away with their keys; kha never overwrites a CA");
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.ROTATION, StaleMasters::review);
     }
 
     private static List<Op> copies(Seen from, Seen to, Fleet fleet) {

@@ -50,11 +50,12 @@ record RotationProven(Rotation stage) implements Step {
                 .toList();
         return behind.isEmpty() || RotationJoined.isUnjoinedMaster(seen, fleet.cluster())
                 ? Decision.satisfied()
-                : Decision.refused(
-                        seen.host().name(),
-                        "these files have not come through the stage " + Remedy.spelled(stage, fleet) + ": "
-                                + String.join(", ", behind),
-                        "remove " + RotationStep.MARKERS + "* on the host, and apply that stage again");
+                : StaleMasters.refusal(fleet) // then the stage and its keys may be that master's
+                        .orElseGet(() -> Decision.refused(
+                                seen.host().name(),
+                                "these files have not come through the stage " + Remedy.spelled(stage, fleet) + ": "
+                                        + String.join(", ", behind),
+                                "remove " + RotationStep.MARKERS + "* on the host, and apply that stage again"));
     }
 
     private Stream<String> behind(RotatedKey key, Seen seen, Fleet fleet) {

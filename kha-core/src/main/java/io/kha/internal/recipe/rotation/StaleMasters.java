@@ -1,9 +1,14 @@
 package io.kha.internal.recipe.rotation;
 
-import io.kha.internal.recipe.state.Apiservers;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -12,20 +17,28 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 
-/** Masters that were removed during a rotation and have come back after its end. Only an outdated definition still names them. */
+/** Masters that were removed before or during a rotation and have come back after its end. Only an outdated definition still names them. */
 public final class StaleMasters {
     public static final String WHAT = "the master has missed the end of a rotation";
     public static final List<Read<?>> READS = Lists.concat(
             Lists.with(Roles.reads(), RotationNote.READ),
+            History.READS,
             RotationRecipe.ALL.stream().flatMap(RotatedKey::endReads).toList());
 
     private StaleMasters() {}
 
-    public static List<String> names(Fleet fleet) {
-        var masters = Apiservers.existing(fleet).stream().map(fleet::seen).toList();
+    public static List<String> names(Fleet planned) {
+        var fleet = PlannedFleet.advisory(planned);
+        var masters = History.keepers(fleet).stream()
+                .map(fleet::seen)
+                .filter(Roles::isMaster)
+                .toList();
         var ended = masters.stream().filter(it -> RotationNote.of(it).isEmpty()).toList();
         return masters.stream()
-                .filter(master -> ended.stream().anyMatch(other -> isBehind(master, other)))
+                .filter(master -> ended.stream().anyMatch(other -> isBehind(master, other))
+                        || RotationRecipe.ALL.stream()
+                                .filter(key -> !key.files(fleet.cluster()).isEmpty())
+                                .anyMatch(key -> trustsDropped(key, master, masters)))
                 .map(master -> master.host().name())
                 .toList();
     }
@@ -36,9 +49,34 @@ public final class StaleMasters {
                 .anyMatch(key -> new RotatedKey(key).hasEnded(/* master= */ other, /* other= */ master));
     }
 
+    /**
+     * Neither keys nor a majority tell which side is outdated. But a rotation needs all masters, so an apply has removed this one, and
+     * only the others have that apply in their history.
+     */
+    private static boolean trustsDropped(RotatedKey key, Seen master, List<Seen> masters) {
+        return RotatedKey.blocks(master.text(key.trusted())).anyMatch(block -> masters.stream()
+                .filter(other ->
+                        !key.knownTo(other).isEmpty() && !key.knownTo(other).contains(block))
+                .anyMatch(other -> masters.stream()
+                        .filter(holder -> key.knownTo(holder).contains(block))
+                        .allMatch(holder -> revision(holder) < revision(other))));
+    }
+
+    private static int revision(Seen master) {
+        return History.on(master).newest().map(History.Entry::number).orElse(0);
+    }
+
     public static String remedy(String names, Fleet fleet) {
         return "use the current definition, with " + names + " in " + Remedy.LEAVING.in(fleet) + ", and "
                 + Remedy.APPLY.applied(fleet.cluster());
+    }
+
+    /** A stale master's note tells nothing of the cluster's rotation. A restore deals with such a master itself. */
+    static List<Problem> review(Reviewer.Draft plan) {
+        var names = Known.orElse(() -> String.join(", ", names(plan.fleet())), "");
+        return names.isEmpty() || Trait.ENDS_RESTORE.isIn(plan.recipe())
+                ? RotationNote.review(plan)
+                : List.of(Problem.error(names, WHAT, remedy(names, plan.fleet())));
     }
 
     /** Such a master could sign with a CA that the cluster no longer trusts. */
