@@ -61,8 +61,11 @@ final class Redundancy {
         if (apiservers.working() == 0 && !endpoint.containsValue(true)) {
             return withoutApi(etcd, apiservers);
         }
-        if (endpoint.containsValue(false) && usesEndpoint()) {
-            return down("the endpoint " + cluster.endpoint().hostPort() + " does not answer");
+        var inUse = usesEndpoint()
+                ? Map.of(cluster.endpoint().hostPort(), !endpoint.containsValue(false))
+                : told(HealthPart.OTHER_ENDPOINT);
+        if (inUse.containsValue(false)) {
+            return down("the endpoint " + String.join(", ", inUse.keySet()) + " does not answer");
         }
         var groups = new ArrayList<>(List.of(etcd, apiservers));
         groups.add(onMasters(Leader.CONTROLLER_MANAGER, "controller manager"));
@@ -77,8 +80,8 @@ final class Redundancy {
         }
         groups.sort(Comparator.comparingInt(Group::leastSpare));
         int least = Math.max(0, groups.get(0).leastSpare());
-        boolean unprobed = !usesEndpoint() && least > 0;
-        boolean known = !unprobed && groups.stream().anyMatch(group -> group.mostSpare() <= least);
+        boolean uncounted = !usesEndpoint() && least > 0;
+        boolean known = !uncounted && groups.stream().anyMatch(group -> group.mostSpare() <= least);
         var trouble = groups.stream()
                 .filter(group -> group.failed() > 0 || (group.equals(etcd) && etcd.all() == 2))
                 .map(Group::words)
@@ -89,8 +92,8 @@ final class Redundancy {
             return unknown();
         }
         var limit = Optional.of(
-                        unprobed
-                                ? "kha has not probed the endpoint in use"
+                        uncounted
+                                ? "the endpoint in use may have no spare"
                                 : groups.get(0).words())
                 .filter(any -> least == 0 || !known);
         return new Health(
@@ -116,7 +119,7 @@ final class Redundancy {
     }
 
     private boolean usesEndpoint() {
-        return told(HealthPart.NEW_ENDPOINT).isEmpty();
+        return told(HealthPart.OTHER_ENDPOINT).isEmpty();
     }
 
     private Health unknown() {
@@ -131,15 +134,10 @@ final class Redundancy {
         return instances.getOrDefault(component, Map.of());
     }
 
-    /** The voters of etcd's own list; without that list, the members of the definition. */
     private Group etcd() {
-        boolean listed =
-                status.etcd().stream().anyMatch(member -> member.learner().isPresent());
         var voters = new ArrayList<Optional<Boolean>>();
-        for (var member : status.etcd()) {
-            if (!member.learner().orElse(listed)) {
-                voters.add(isGone(member.name()) ? Optional.of(false) : member.healthy());
-            }
+        for (var member : Verdict.voters(status)) {
+            voters.add(isGone(member.name()) ? Optional.of(false) : member.healthy());
         }
         for (var url : cluster.etcd().existing().map(it -> it.endpoints()).orElse(List.of())) {
             voters.add(Optional.ofNullable(told(Leader.ETCD).get(url)));

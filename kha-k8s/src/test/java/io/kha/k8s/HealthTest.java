@@ -193,10 +193,39 @@ class HealthTest {
     }
 
     @Test
-    void anEndpointThatIsNotProbedPromisesNoTolerance() {
+    void anEndpointThatIsNotDefinedPromisesNoTolerance() {
         var health = kha.status(INIT.with(c -> c.endpoint(Endpoint.vip("10.0.0.80"))))
                 .health();
-        assertTrue(health.toString().contains("kha has not probed the endpoint in use"), health::toString);
+        assertTrue(health.toString().contains("the endpoint in use may have no spare"), health::toString);
+    }
+
+    @Test
+    void aNewEndpointIsOneDifference_andTheOneInUseIsProbed() {
+        var vip = INIT.with(c -> c.endpoint(Endpoint.vip("10.0.0.80")));
+        var moved = INIT.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")));
+        given(Built.fleet(vip));
+        var report = kha.verify(moved);
+        assertEquals(1, report.findings().size(), report::toString);
+        says(report, "works but differs", "uses the endpoint 10.0.0.80:8443, but the definition has 10.0.0.81:8443");
+        fleet.host("h3").delete("/etc/kubernetes/manifests/kube-apiserver.yaml");
+        fleet.advance(Duration.ofMinutes(1));
+        says(kha.verify(moved).findings(), "the apiserver is not ready");
+        vip.masters().forEach(it -> fleet.host(it.name()).stop("kha-keepalived.service"));
+        is(moved, "API DOWN: the endpoint 10.0.0.80:8443 does not answer");
+        says(kha.verify(moved), "does not answer at the endpoint in use, 10.0.0.80:8443");
+    }
+
+    @Test
+    void aVoterThatTheDefinitionLacksIsProbed() {
+        var dropped = INIT.with(c -> c.masters(hosts(2, 3)));
+        var alive = kha.verify(dropped).toString();
+        says(alive, "works but differs from the definition, can take 1 failure");
+        assertFalse(alive.contains("repair the other members"), alive);
+        fleet.host("h1").delete("/etc/kubernetes/manifests/etcd.yaml");
+        fleet.advance(Duration.ofMinutes(1));
+        is(dropped, ONE_DEAD);
+        says(kha.verify(dropped), "cause: etcd's member h1 is not healthy");
+        is(dropped.with(c -> c.leaving(hosts(1))), ONE_DEAD);
     }
 
     @ParameterizedTest

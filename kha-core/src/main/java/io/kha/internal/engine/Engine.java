@@ -218,9 +218,8 @@ public final class Engine implements AutoCloseable {
             List<StatusPart> parts,
             UnaryOperator<List<Symptom>> explain)
             throws InterruptedException {
-        var facts = begin(cluster);
-        return new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
-                .verify(checks, parts.stream().filter(HealthPart::is).toList(), explain);
+        var ofHealth = parts.stream().filter(HealthPart::is).toList();
+        return examine(cluster, inventory, checks, ofHealth, explain).report();
     }
 
     /** The findings and the status of the same moment. */
@@ -235,11 +234,10 @@ public final class Engine implements AutoCloseable {
             UnaryOperator<List<Symptom>> explain)
             throws InterruptedException {
         var facts = begin(cluster);
-        var report = new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
+        // Only a new connection finds out at once that etcd is gone. On a kept one, requests would wait for their limits.
+        connections.drop(Fleet.API);
+        return new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
                 .verify(checks, parts, explain);
-        var reader = new StatusReader(cluster, inventory, parts);
-        reader.addReads(new LinkedHashMap<>()); // the verifier has made them
-        return new Examined(report, reader.status(view(cluster, facts, inventory), facts));
     }
 
     /** Reads the status of a cluster without asking hosts that are known to be off. */

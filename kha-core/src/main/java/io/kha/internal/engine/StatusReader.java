@@ -6,27 +6,23 @@ import io.kha.Host;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.step.AsksFurther;
 import io.kha.internal.step.HealthPart;
-import io.kha.internal.util.Matches;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.StatusPart;
 import io.kha.step.UnknownRead;
-import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Makes the reads of all parts of a status at once, then lets each part add its values. A part that fails does not stop the others. */
 final class StatusReader {
-    private static final Pattern SERVER = Pattern.compile("server: \"?https://(\\S+:\\d+)");
     private static final String FROM_API = "nodes, apiservers and the control plane's leaders are unknown: ";
 
     private final Cluster cluster;
@@ -34,6 +30,7 @@ final class StatusReader {
     private final List<StatusPart> parts;
     private final List<Placed> placed = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
+    private Optional<OtherEndpoint> otherEndpoint = Optional.empty();
 
     /** A part whose reads are known, with its hosts. */
     private record Placed(StatusPart part, List<Host> hosts) {}
@@ -62,6 +59,10 @@ final class StatusReader {
     }
 
     void readFurther(Survey survey, Fleet fleet) throws InterruptedException {
+        otherEndpoint = OtherEndpoint.of(cluster, survey);
+        if (otherEndpoint.isPresent() && fleet.answers(Fleet.API)) {
+            survey.read(Map.of(Fleet.API, List.of(otherEndpoint.get().probe())));
+        }
         for (var each : placed) {
             var wanted = further(each.part(), fleet);
             if (!wanted.isEmpty()) {
@@ -115,9 +116,7 @@ final class StatusReader {
                 status.unknown(FROM_API + silence);
             }
             failures.forEach(status::unknown);
-            if (hasNewEndpoint(facts)) {
-                status.instance(HealthPart.NEW_ENDPOINT, cluster.endpoint().address(), false);
-            }
+            otherEndpoint.ifPresent(it -> status.instance(HealthPart.OTHER_ENDPOINT, it.hostPort(), !it.isDown(facts)));
             for (var each : placed) {
                 for (var host : each.hosts()) {
                     if (facts.silence(host) == null) {
@@ -128,19 +127,9 @@ final class StatusReader {
         });
     }
 
-    /** Whether the masters' kubeconfigs agree on another endpoint than the definition's. Other installers put the local apiserver there. */
-    boolean hasNewEndpoint(Facts facts) {
-        var servers = cluster.masters().stream()
-                .flatMap(master -> Stream.ofNullable(
-                        facts.find(master, Survey.ADMIN) instanceof FileState file ? file.secret() : null))
-                .flatMap(kubeconfig -> Matches.of(SERVER, kubeconfig.revealText()))
-                .distinct()
-                .toList();
-        return servers.size() == 1
-                && !servers.get(0).equalsIgnoreCase(cluster.endpoint().hostPort())
-                && !servers.get(0)
-                        .matches("(localhost|127\\.0\\.0\\.1|\\[::1]):"
-                                + cluster.kubeadm().bindPort());
+    /** Known after {@link #readFurther}. */
+    Optional<OtherEndpoint> otherEndpoint() {
+        return otherEndpoint;
     }
 
     private static void add(StatusPart part, Host host, Fleet fleet, ClusterStatus.Builder status) {

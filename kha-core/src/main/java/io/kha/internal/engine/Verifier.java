@@ -45,7 +45,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
      * @param parts the parts of a status that tell the leaders and the health
      * @param explain puts findings down to their causes
      */
-    Report verify(List<Check> checks, List<StatusPart> parts, UnaryOperator<List<Symptom>> explain)
+    Engine.Examined verify(List<Check> checks, List<StatusPart> parts, UnaryOperator<List<Symptom>> explain)
             throws InterruptedException {
         var wanted = new LinkedHashMap<Host, Set<Read<?>>>();
         cluster.masters().forEach(m -> wanted.computeIfAbsent(m, h -> new LinkedHashSet<>())
@@ -72,10 +72,10 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 findings.add(host.name(), silent(host, silence));
             }
         }
+        status.readFurther(survey, fleet);
         for (var check : asked) {
             ask(check, fleet, findings);
         }
-        status.readFurther(survey, fleet);
         var live = status.status(fleet, facts);
         // Others may still name a leader that has just died.
         var leaders = StatusText.line(live.leaders().stream()
@@ -83,7 +83,10 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                         .map(Host::name)
                         .anyMatch(leader.hosts()::contains))
                 .toList());
-        var clean = findings.symptoms().stream()
+        var judged = status.otherEndpoint()
+                .map(inUse -> inUse.judged(findings.symptoms(), checks, facts))
+                .orElseGet(findings::symptoms);
+        var clean = judged.stream()
                 .map(found -> new Symptom(
                         facts.redactor().clean(found.finding()),
                         found.sign(),
@@ -101,19 +104,9 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                         .collect(Collectors.toMap(
                                 Check::id, it -> it.hosts(cluster).contains(Fleet.API), Boolean::logicalAnd)));
         var shown = explained.stream().map(Symptom::finding).toList();
-        // An endpoint that is not in use yet cannot fail.
-        boolean moves = status.hasNewEndpoint(facts);
-        var ofEndpoint = checks.stream()
-                .filter(NeedsControlPlane::isOfEndpoint)
-                .map(Check::id)
-                .toList();
-        var judged = clean.stream()
-                .map(it -> moves && ofEndpoint.contains(it.finding().check())
-                        ? new Symptom(it.finding(), Symptom.Sign.DIFFERS)
-                        : it)
-                .toList();
-        var verdict = Optional.of(Verdict.of(live, this::hasJoined, judged, shown));
-        return new Report(new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict), shown);
+        var verdict = Optional.of(Verdict.of(live, this::hasJoined, clean, shown));
+        var ids = new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict);
+        return new Engine.Examined(new Report(ids, shown), live);
     }
 
     private Symptom silent(Host host, String silence) throws InterruptedException {

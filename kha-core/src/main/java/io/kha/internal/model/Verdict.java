@@ -36,17 +36,21 @@ public record Verdict(Health live, boolean faults, boolean differences, Set<Find
 
     /** The hosts of the definition that are known to have no Node, no apiserver and no vote in etcd. */
     public static Set<String> unjoined(ClusterStatus status) {
-        boolean listed =
-                status.etcd().stream().anyMatch(member -> member.learner().isPresent());
-        var voters = status.etcd().stream()
-                .filter(member -> !member.learner().orElse(listed))
-                .map(EtcdMemberStatus::name)
-                .toList();
+        var voters = voters(status).stream().map(EtcdMemberStatus::name).toList();
         return status.hosts().stream()
                 .filter(host -> host.ready().isPresent() && host.node().isEmpty())
                 .filter(host -> !host.apiserver().orElse(false) && !voters.contains(host.name()))
                 .map(HostStatus::name)
                 .collect(Collectors.toSet());
+    }
+
+    /** The voters of etcd's own list; without that list, the members of the definition. */
+    public static List<EtcdMemberStatus> voters(ClusterStatus status) {
+        boolean listed =
+                status.etcd().stream().anyMatch(member -> member.learner().isPresent());
+        return status.etcd().stream()
+                .filter(member -> !member.learner().orElse(listed))
+                .toList();
     }
 
     public boolean hasFaults(List<Finding> findings) {

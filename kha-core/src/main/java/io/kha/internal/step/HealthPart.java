@@ -9,8 +9,8 @@ public interface HealthPart extends StatusPart {
 
     String ENDPOINT = "endpoint";
 
-    /** Has an instance if the cluster does not use the definition's endpoint yet. */
-    String NEW_ENDPOINT = "new endpoint";
+    /** The endpoint in use, if it is not the definition's. It counts as working unless it is known to be down. */
+    String OTHER_ENDPOINT = "other endpoint";
 
     static boolean is(StatusPart part) {
         return part instanceof HealthPart || part.findsLeaders();

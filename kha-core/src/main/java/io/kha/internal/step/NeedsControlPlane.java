@@ -1,5 +1,6 @@
 package io.kha.internal.step;
 
+import io.kha.Finding;
 import io.kha.step.Check;
 
 /** A check that fails without a working control plane. A report puts its findings down to expired certificates, or to a cluster that is not built. */
@@ -8,13 +9,13 @@ public interface NeedsControlPlane {
         return true;
     }
 
-    /** Whether it checks the definition's endpoint, which the cluster may not use yet. */
-    default boolean checksEndpoint() {
+    /** Whether this finding of the check is about the definition's endpoint, which the cluster may not use yet. */
+    default boolean isOfEndpoint(Finding finding) {
         return false;
     }
 
-    static boolean isOfEndpoint(Check check) {
-        return check instanceof NeedsControlPlane own && own.checksEndpoint();
+    static boolean isOfEndpoint(Check check, Finding finding) {
+        return check instanceof NeedsControlPlane own && check.id().equals(finding.check()) && own.isOfEndpoint(finding);
     }
 
     static boolean is(Check check) {

@@ -16,6 +16,8 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief) {
         NONE,
         /** The cluster only differs from its definition, which says nothing of how well it works. */
         DIFFERS,
+        /** A kind of {@link #DIFFERS}: something uses another endpoint than the definition's. */
+        OTHER_ENDPOINT,
         /** The hosts have no cluster yet. */
         UNBUILT,
         /** A certificate has expired that an apply replaces. */
@@ -81,7 +83,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief) {
     }
 
     public boolean is(Sign other) {
-        return sign == other;
+        return sign == other || (sign == Sign.OTHER_ENDPOINT && other == Sign.DIFFERS);
     }
 
     public Symptom worded(String what, String remedy) {

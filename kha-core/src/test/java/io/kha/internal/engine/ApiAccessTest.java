@@ -74,6 +74,20 @@ class ApiAccessTest {
     }
 
     @Test
+    void verifyDoesNotTrustAKeptConnection() {
+        admin(bench.fleet, "same");
+        try (var kha = kha(Placement.onApi(GivenApi.object("/a")))) {
+            kha.plan(bench.cluster);
+            api.check = config -> {
+                throw new TransportException(Kind.TIMEOUT, "kubernetes-api", "etcd is gone");
+            };
+            var findings = kha.verify(bench.cluster).findings().toString();
+            assertTrue(findings.contains("etcd is gone"), findings);
+            assertEquals(2, api.dials.size(), "once for the plan, and once for verify");
+        }
+    }
+
+    @Test
     void nothingIsWrittenThroughAMasterThatIsNotLocked() {
         admin(bench.fleet, "same", "same", "same");
         var refusals = new AtomicInteger(2); // on the connection that there was, and on a new one

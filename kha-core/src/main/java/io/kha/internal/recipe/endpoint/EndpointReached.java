@@ -120,7 +120,7 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
     }
 
     @Override
-    public boolean checksEndpoint() {
+    public boolean isOfEndpoint(Finding finding) {
         return true;
     }
 }

@@ -60,7 +60,7 @@ public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
     }
 
     @Override
-    public boolean checksEndpoint() {
+    public boolean isOfEndpoint(Finding finding) {
         return true;
     }
 }

@@ -34,7 +34,7 @@ public final class ReadyApiserversCheck extends NamedCheck implements NeedsContr
     }
 
     @Override
-    public boolean checksEndpoint() {
+    public boolean isOfEndpoint(Finding finding) {
         return true;
     }
 }

@@ -104,7 +104,7 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
     }
 
     @Override
-    public boolean checksEndpoint() {
+    public boolean isOfEndpoint(Finding finding) {
         return true;
     }
 }

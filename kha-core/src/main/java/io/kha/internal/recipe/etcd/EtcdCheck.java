@@ -76,6 +76,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         boolean otherData = false;
         Set<String> leaders = new HashSet<>();
         int healthy = 0;
+        int healthyStrangers = 0;
         var strangers = new TreeMap<String, String>();
         var alarms = new EtcdAlarms();
         var unhealthy = new LinkedHashMap<String, String>();
@@ -106,6 +107,15 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 continue;
             }
             healthy++;
+            for (var stranger : EtcdPart.ofStrangers(host, fleet).entrySet()) {
+                if (seen.get(stranger.getValue()).ok()) {
+                    healthyStrangers++;
+                } else {
+                    var what = "etcd's member " + stranger.getKey() + " is not healthy, and still counts for the quorum";
+                    var remove = "name it in " + Remedy.LEAVING.in(fleet) + " and apply a plan";
+                    findings.add(error("", what, "start it; or " + remove));
+                }
+            }
             if (status.leader().isEmpty()) {
                 findings.add(error(
                         host.name(),
@@ -143,7 +153,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
             var pending = !surplus.isEmpty() || awaitsMembers(fleet) ? Sign.DIFFERS : Sign.NONE;
             var sign = healthy == 0 ? Sign.NO_QUORUM : pending;
             var lost = healthy == 0 && !(unhealthy.isEmpty() && dataless.isEmpty());
-            margin(healthy, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))
+            margin(healthy + healthyStrangers, members.size() + strangers.size(), SurvivingMembers.remedy(fleet))
                     .map(found ->
                             lost ? lost(found, dataless, unhealthy, fleet) : error(host, found.what(), found.remedy()))
                     .map(finding -> new Symptom(finding, sign))

@@ -4,20 +4,25 @@ import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Leader;
+import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.step.AsksFurther;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.StatusPart;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Reads the status of etcd: its members and their leader. */
-public final class EtcdPart implements StatusPart {
+public final class EtcdPart implements StatusPart, AsksFurther {
 
     @Override
     public Collection<Host> hosts(Cluster cluster) {
@@ -33,6 +38,23 @@ public final class EtcdPart implements StatusPart {
     @Override
     public boolean findsLeaders() {
         return true;
+    }
+
+    @Override
+    public Map<Host, List<Read<?>>> furtherReads(Fleet fleet) {
+        var wanted = new LinkedHashMap<Host, List<Read<?>>>();
+        for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
+            wanted.put(host, List.copyOf(ofStrangers(host, fleet).values()));
+        }
+        wanted.values().removeIf(List::isEmpty);
+        return wanted;
+    }
+
+    /** kha does not log in to a voter that the definition lacks, so the first healthy member asks it. */
+    static Map<String, Read.Command> ofStrangers(Host host, Fleet fleet) {
+        var reads = EtcdHealth.ofStrangers(EtcdMember.of(host, fleet), fleet.seen(host));
+        var members = fleet.cluster().etcdMembers();
+        return reads.isEmpty() || EtcdMember.healthyAmong(members, fleet).indexOf(host) == 0 ? reads : Map.of();
     }
 
     @Override
@@ -62,6 +84,11 @@ public final class EtcdPart implements StatusPart {
         if (member.healthy(seen) || !member.mayServe(seen)) {
             own.healthy(member.healthy(seen));
         }
+        ofStrangers(seen.host(), fleet).forEach((name, read) -> {
+            if (seen.get(read).exit() != CommandAnswer.NO_TIME) {
+                status.member(name).healthy(seen.get(read).ok());
+            }
+        });
     }
 
     /** The member's name from the member list, or else the host whose member says that it has this ID. */

@@ -3,10 +3,14 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
+import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -41,6 +45,22 @@ public final class EtcdHealth {
                 Awaiting.ETCD.by(of(member.local("endpoint", "health", "--cluster"))),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
+    }
+
+    /** Asks from a member's host whether each voter that the definition lacks is healthy, by the voter's name. */
+    public static Map<String, Read.Command> ofStrangers(EtcdMember asking, Seen seen) {
+        var strangers = asking.membership(seen).strangers();
+        var etcdctl = Etcdctl.of(asking.cluster(), asking.inventory());
+        var reads = new TreeMap<String, Read.Command>();
+        for (var member : JsonTrees.orMissing(seen.get(asking.membersRead()).out()).path("members")) {
+            var name = strangers.get(EtcdMembership.id(member));
+            var url = member.path("clientURLs").path(0).asText();
+            if (name != null && !url.isEmpty()) {
+                var argv = of(etcdctl.command(url, "endpoint", "health"));
+                reads.put(name, Read.passing(argv.toArray(String[]::new)));
+            }
+        }
+        return reads;
     }
 
     /** Whether etcd reports members with different data. */

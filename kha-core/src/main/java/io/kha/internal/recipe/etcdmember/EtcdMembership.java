@@ -164,7 +164,7 @@ public record EtcdMembership(
         return Lists.stream(members).filter(which).findFirst();
     }
 
-    private static String id(JsonNode member) {
+    static String id(JsonNode member) {
         return member.path("ID").bigIntegerValue().toString(16);
     }
 

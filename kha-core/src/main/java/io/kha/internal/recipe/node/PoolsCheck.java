@@ -38,10 +38,10 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
                 : asked(fleet).stream().<Read<?>>map(PoolsCheck::configz).toList();
     }
 
-    /** Leaves out the nodes that are not Ready: other checks tell of them, and a question to a dead one would only wait. */
+    /** Leaves out the nodes that are silent or not Ready: other checks tell of them, and a question to a dead one would only wait. */
     private static List<Host> asked(Fleet fleet) {
         var nodes = ApiLists.nodes(fleet);
-        return PoolFieldsPlaced.nodes(fleet.cluster()).stream()
+        return fleet.answering(PoolFieldsPlaced.nodes(fleet.cluster())).stream()
                 .filter(host -> Stream.ofNullable(nodes.get(host.name())).anyMatch(ApiLists::isReady))
                 .toList();
     }

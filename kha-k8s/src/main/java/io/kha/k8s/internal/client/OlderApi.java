@@ -194,8 +194,8 @@ public final class OlderApi {
         }
 
         @Override
-        public boolean checksEndpoint() {
-            return NeedsControlPlane.isOfEndpoint(check);
+        public boolean isOfEndpoint(Finding finding) {
+            return NeedsControlPlane.isOfEndpoint(check, finding);
         }
 
         @Override

@@ -75,8 +75,9 @@ public final class RetriedRequests implements Reach {
                 return i > 1;
             }
             if (i == TRIES || (i > 1 && !pause.isZero() && System.nanoTime() - end > 0)) {
+                // After a timeout no other master's kubeconfig is tried, which could help only against a refusal.
                 throw new TransportException(
-                        TransportException.Kind.UNREACHABLE,
+                        noRoles ? TransportException.Kind.UNREACHABLE : TransportException.Kind.TIMEOUT,
                         Fleet.API.name(),
                         "the apiserver runs, but gets no answers from etcd");
             }

@@ -45,7 +45,7 @@ final class KubeProxyHealthy extends ApiCheck {
         var server = KubeProxyEndpoint.server(cluster);
         if (!config.get().isAt(server)) {
             findings.error(
-                    Sign.DIFFERS,
+                    Sign.OTHER_ENDPOINT,
                     "",
                     "kube-proxy uses the API at "
                             + String.join(", ", config.get().servers()) + ", not at " + server,

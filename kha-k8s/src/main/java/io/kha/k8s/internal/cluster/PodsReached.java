@@ -31,6 +31,8 @@ final class PodsReached extends ApiCheck {
         Pods.of(api).labelled("k8s-app", "kube-dns").all().stream()
                 .filter(pod -> Pods.ready(pod) && probe(pod).isPresent())
                 .forEach(pod -> byNode.putIfAbsent(pod.text("spec", "nodeName"), pod));
+        // The pods of a dead node stay Ready for a while, and a question to them would only wait.
+        cluster.hosts().stream().filter(host -> !fleet.answers(host)).forEach(host -> byNode.remove(host.name()));
         byNode.entrySet().stream().limit(NODES).forEach(entry -> {
             var node = entry.getKey();
             var from = fleet.answering(cluster.masters()).stream()

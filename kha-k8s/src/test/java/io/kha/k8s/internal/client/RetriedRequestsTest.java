@@ -140,7 +140,8 @@ class RetriedRequestsTest {
         assertEquals(1, turns);
 
         statuses.addAll(Collections.nCopies(6, 500));
-        assertThrows(TransportException.class, patient::awaitEtcd);
+        var inVain = assertThrows(TransportException.class, patient::awaitEtcd);
+        assertEquals(TransportException.Kind.TIMEOUT, inVain.kind(), "no other kubeconfig is tried after it");
 
         failed = "[+]etcd ok\n[-]kms-providers failed: reason withheld\nhealthz check failed";
         statuses.add(500);

@@ -457,6 +457,8 @@ class ChecksTest {
                         + " is 1 there; if the port is open, a NIC such as VMware's vmxnet3 may corrupt VXLAN checksums:"
                         + " try `ethtool -K flannel.1 tx-checksum-ip-generic off` on all nodes"),
                 found(new PodsReached(), given.answered(url, 503, dial)));
+        given.silent(given.cluster().host("m1"));
+        assertEquals(List.of(), found(new PodsReached(), given), "a pod of a dead host is not waited for");
     }
 
     @Test
