@@ -111,6 +111,13 @@ class RootCauseTest extends WithSnapshots {
     }
 
     @Test
+    void theNextApplyGoesWithoutADeadHost() {
+        host(0).stop(KUBELET);
+        fleet.crash(host(2));
+        begins("API DOWN", "ip-10-0-0-1: kubelet is stopped", "as absent: kha.plan(cluster, name)");
+    }
+
+    @Test
     void expiredCertificates() {
         fleet.hosts().forEach(fleet::crash);
         fleet.advance(Duration.ofDays(400));

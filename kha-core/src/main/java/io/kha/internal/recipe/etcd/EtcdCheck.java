@@ -182,11 +182,11 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         var faults = StartFault.ofMembers(fleet);
         if (!faults.isEmpty() && SurvivingMembers.areEnough(fleet)) {
             var first = faults.entrySet().iterator().next();
-            return lost.root(
-                    Rank.QUORUM,
-                    first.getValue(),
-                    first.getKey().what(),
-                    first.getKey().next(cluster));
+            var fault = first.getKey();
+            boolean absent = fault.cure() == StartFault.Cure.APPLY
+                    && cluster.hosts().stream().anyMatch(it -> !fleet.answers(it) && !cluster.outForRepair().contains(it));
+            var next = absent ? "apply with dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet) : fault.next(cluster);
+            return lost.root(Rank.QUORUM, first.getValue(), fault.what(), next);
         }
         if (!dataless.isEmpty()) {
             return lost.root(
