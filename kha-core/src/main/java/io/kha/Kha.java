@@ -49,7 +49,7 @@ public final class Kha implements AutoCloseable {
     private final Resources resources;
     private final Engine engine;
     private final Recipe recipe;
-    private final List<Check> checks = new ArrayList<>(StandardChecks.all());
+    private final List<Check> checks;
     private final Consumer<RunEvent> listener;
     private final List<StatusPart> parts = new ArrayList<>(StandardChecks.statusParts());
     private final Inventories inventories;
@@ -65,6 +65,7 @@ public final class Kha implements AutoCloseable {
         var api = Resources.chosenApi(options.api, options.recipe);
         this.incomplete = api == null && options.recipe == null;
         this.recipe = options.recipe != null ? options.recipe : Recipe.standard(api);
+        this.checks = new ArrayList<>(StandardChecks.all(recipe));
         if (api != null) {
             checks.addAll(api.checks());
             checks.add(new PoolsCheck());

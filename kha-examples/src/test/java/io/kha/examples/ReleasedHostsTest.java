@@ -104,7 +104,7 @@ class ReleasedHostsTest {
                 "test")) {
             Callable<List<String>> drift =
                     () -> engine
-                            .verify(cluster, hosts.inventory(), List.of(new DriftCheck()), List.of(), all -> all)
+                            .verify(cluster, hosts.inventory(), List.of(new DriftCheck(Recipe.standard(null))), List.of(), all -> all)
                             .findings()
                             .stream()
                             .map(Finding::what)

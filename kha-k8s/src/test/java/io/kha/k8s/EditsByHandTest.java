@@ -12,9 +12,11 @@ import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.objects.Merges;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
+import io.kha.transport.Read;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -44,7 +46,7 @@ class EditsByHandTest {
     private void paste(Object messages) {
         var file =
                 (ObjectNode) YamlTrees.read(Definition.toYaml(site.definition)).get(0);
-        Matches.of(Pattern.compile("`((kubeadm|etcd): [^`]+)`"), messages.toString())
+        Matches.of(Pattern.compile("`((kubeadm|etcd|images): [^`]+)`"), messages.toString())
                 .forEach(line ->
                         Merges.merge(file, (ObjectNode) YamlTrees.read(line).get(0)));
         site.definition = Definition.parse(file.toString());
@@ -87,6 +89,36 @@ class EditsByHandTest {
         assertFalse(upgrade().errors().isEmpty(), "kubeadm does not know the flag yet");
         applyWithoutLoss(kha.plan(site.definition));
         assertEquals(List.of(), upgrade().errors());
+    }
+
+    @Test
+    void aFileThatCannotBeComparedRefusesThePlan() {
+        site.fleet.host("m2").write(Notes.SETTINGS + "etcd-flags", "#".repeat(Read.File.LIMIT));
+        HandEdit.flag("etcd", "heartbeat-interval", "150").make(site.fleet);
+        var errors = upgrade().errors();
+        assertTrue(errors.toString().contains("cannot tell what the step destroys"), errors::toString);
+    }
+
+    @Test
+    void probesImagesAndAddressesAreNamed() {
+        var address = site.definition.host("m2").address();
+        var probe = "livenessProbe: {failureThreshold: 8, initialDelaySeconds: 10, timeoutSeconds: 15, httpGet: {path: /livez, host: " + address + "}}";
+        HandEdit.field("kube-apiserver", "", "", probe).make(site.fleet);
+        assertEquals(List.of(), shown());
+        assertEquals(List.of(), kha.plan(site.definition.with(c -> c.images(i -> i.repository("example.org/k8s")))).destroys());
+        var apiserver = HandEdit.manifest("kube-apiserver");
+        var edits = List.of(
+                new HandEdit("m2", apiserver, "the probe livenessProbe", "", "Threshold: 8", "Threshold: 30"),
+                new HandEdit("m2", apiserver, "the image", "", "image: [^/]+", "image: example.org/k8s"),
+                new HandEdit("m2", apiserver, "--advertise-address", "", "(-address=).*", "$10.0.0.0"),
+                HandEdit.flag("etcd", "listen-peer-urls", "https://0.0.0.0:2380"));
+        edits.forEach(edit -> edit.make(site.fleet));
+        var plan = upgrade();
+        edits.forEach(edit -> assertTrue(edit.isNamed(plan), () -> edit + plan.summary()));
+        assertEquals(4, shown().size());
+        assertFalse(shown().toString().contains(address), "a patch is for all masters");
+        paste(shown());
+        assertEquals(2, shown().size(), "no setting keeps one host's address");
     }
 
     @Test

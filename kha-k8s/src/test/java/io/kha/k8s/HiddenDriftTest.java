@@ -3,6 +3,7 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Etcd;
@@ -10,13 +11,26 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
+import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.node.KubernetesFiles;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.util.JsonTrees;
+import io.kha.testing.SimulatedFleet;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drift that kubeadm's files do not show, and renewals beside lost files. */
 class HiddenDriftTest {
@@ -60,6 +74,45 @@ class HiddenDriftTest {
                             k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", keys)))));
         }
         says(master.text(APISERVER), keys);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnfinishedChangeKeepsTheKeysOfSecrets(boolean apiRuns) {
+        var fleet = Built.fleet(SINGLE);
+        var master = fleet.host("m1");
+        var keys = "/srv/keys/k.yaml";
+        master.write(keys, "resources: [{resources: [secrets], providers: [{identity: {}}]}]");
+        master.write(Unfinished.of(SettingGroup.APISERVER).read().path(), "");
+        for (var edit : List.of(
+                HandEdit.flag("kube-apiserver", "encryption-provider-config", keys),
+                HandEdit.volume("kube-apiserver", "/srv/keys"))) {
+            new HandEdit("m1", APISERVER, "", "", edit.pattern(), edit.replacement()).make(fleet);
+        }
+        if (!apiRuns) {
+            new HandEdit("m1", APISERVER, "", "", ":2379", ":1").make(fleet);
+        }
+        var program = Kubeadm.Component.APISERVER;
+        var flagged = SINGLE.with(c -> c.kubeadm(k -> k.extraArgs(program, Map.of("encryption-provider-config", keys))));
+        try (var kha = Built.kha(fleet)) {
+            says(kha.plan(flagged).errors(), "Secrets unreadable", "extraVolumes");
+            var above = List.of(new Kubeadm.Volume("/srv", "/srv", true));
+            Converged.to(kha, flagged.with(c -> c.kubeadm(k -> k.extraVolumes(program, above))));
+        }
+    }
+
+    @Test
+    void aCopiedManifestAndBrokenYamlAreNamed() {
+        var fleet = Built.fleet(CLUSTER);
+        fleet.host("m2").write(APISERVER, fleet.host("m1").text(APISERVER));
+        new HandEdit("w1", HandEdit.CONFIG, "", "", "\\z", " maxPods: [200\n").make(fleet);
+        try (var kha = Built.kha(fleet)) {
+            says(drift(kha, CLUSTER), "--advertise-address was set by hand", "config.yaml is not valid YAML");
+            says(kha.plan(CLUSTER).errors(), APISERVER + " is a copy");
+            fleet.host("m2").delete(APISERVER);
+            fleet.host("w1").delete(HandEdit.CONFIG);
+            Converged.to(kha, CLUSTER);
+        }
     }
 
     @ParameterizedTest
@@ -124,7 +177,48 @@ class HiddenDriftTest {
                     .map(unit -> unit + " differs in line")
                     .toArray(String[]::new);
             says(drift(kha, units), words);
+            var changed = units.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("v", "3"))
+                    .extraArgs(Kubeadm.Component.SCHEDULER, Map.of("v", "3"))
+                    .kubelet(Map.of("maxPods", 60))));
+            says(kha.plan(changed).problems(), words);
+            assertEquals(drift(kha, units), drift(kha, changed));
             says(Converged.to(kha, units).problems(), words);
+        }
+    }
+
+    @Test
+    void theFilesOfAStepThatARecipeLacksAreNotCompared() {
+        var fleet = Built.fleet(SINGLE);
+        var path = "/etc/systemd/system/kubelet.service";
+        fleet.host("w1").write(path, "# mine\n" + fleet.host("w1").text(path));
+        try (var kha = Built.kha(fleet);
+                var own = Kha.over(fleet, o -> o.recipe(kha.recipe().without(new KubernetesFiles().id())))) {
+            says(drift(kha, SINGLE), path);
+            assertEquals(List.of(), drift(own, SINGLE));
+        }
+    }
+
+    @Test
+    void onlyAFolderOfAnEarlierReleaseGetsItsMissingPair(@TempDir Path folder) throws IOException {
+        var fleet = SimulatedFleet.keptIn(folder, SINGLE);
+        try (var kha = Built.kha(fleet)) {
+            kha.apply(kha.plan(SINGLE)).orThrow();
+            Stream.of("crt", "key").forEach(end -> fleet.host("m1").delete("/etc/kubernetes/pki/etcd/healthcheck-client." + end));
+        }
+        try (var kha = Built.kha(SimulatedFleet.keptIn(folder, SINGLE))) {
+            says(kha.plan(SINGLE).diff(), "healthcheck-client");
+        }
+        var file = folder.resolve("simulated-hosts.json.gz");
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(Files.readAllBytes(file)));
+                var out = new GZIPOutputStream(Files.newOutputStream(file))) {
+            var document = JsonTrees.JSON.readTree(in);
+            var shared = (ArrayNode) document.at("/fleets/0/shared");
+            shared.remove(shared.size() - 1);
+            JsonTrees.JSON.writeValue(out, document);
+        }
+        try (var kha = Built.kha(SimulatedFleet.keptIn(folder, SINGLE))) {
+            assertEquals(List.of(), drift(kha, SINGLE));
+            assertTrue(kha.plan(SINGLE).isUpToDate());
         }
     }
 

@@ -25,8 +25,10 @@ import java.util.stream.Stream;
 
 /** The files in which kubeadm has left a node's own settings. */
 public record NodeFiles(Seen seen) {
-    public static final Read.File FLAGS = Read.text("/var/lib/kubelet/kubeadm-flags.env");
-    public static final Read.File KUBELET = Read.text("/var/lib/kubelet/config.yaml");
+    public static final String FLAGS_PATH = "/var/lib/kubelet/kubeadm-flags.env";
+    public static final String KUBELET_PATH = "/var/lib/kubelet/config.yaml";
+    public static final Read.File FLAGS = Read.text(FLAGS_PATH);
+    public static final Read.File KUBELET = Read.text(KUBELET_PATH);
     static final Read.File USUAL_FOLDER = Read.file(PkiFiles.USUAL);
     /** Where kubespray has the kubelet's settings. */
     static final Read.File OWN_KUBELET = Read.text("/etc/kubernetes/kubelet-config.yaml");

@@ -25,6 +25,7 @@ public record StaticPod(String program, JsonNode spec) {
     public static final String VARIABLE = "the variable ";
     public static final String RESOURCES = "resources.";
     public static final String CONTAINER = "the container ";
+    public static final String PROBE = "the probe ";
     public static final String FIELD = "spec.";
 
     static final List<String> PROGRAMS = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd");
@@ -130,7 +131,7 @@ public record StaticPod(String program, JsonNode spec) {
         return all.isEmpty() ? Stream.ofNullable(flags().get(flag)).toList() : all;
     }
 
-    /** The flags, volumes, variables, resources, further containers and further fields. */
+    /** The flags, volumes, variables, resources, probes, further containers and further fields. */
     public SettingValues settings(String certificatesDir) {
         var values = new TreeMap<String, String>();
         var own = new HashSet<String>();
@@ -164,6 +165,11 @@ public record StaticPod(String program, JsonNode spec) {
                                 kind, program + " " + amount.getValue().asText())) {
                     own.add(name);
                 }
+            }
+        }
+        for (var probe : List.of("livenessProbe", "readinessProbe", "startupProbe")) {
+            if (!KubeadmsOwn.chosen(probe, container().path(probe)).isEmpty()) {
+                values.put(PROBE + probe, "");
             }
         }
         Lists.stream(spec.path("containers"))

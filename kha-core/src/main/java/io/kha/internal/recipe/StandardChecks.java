@@ -38,6 +38,7 @@ import io.kha.internal.recipe.settings.DefinedFilesCheck;
 import io.kha.internal.recipe.settings.IssuersCheck;
 import io.kha.internal.recipe.system.SystemHolds;
 import io.kha.step.Check;
+import io.kha.step.Recipe;
 import io.kha.step.StatusPart;
 import java.util.List;
 
@@ -46,7 +47,7 @@ public final class StandardChecks {
     private StandardChecks() {}
 
     /** The checks that need no API. */
-    public static List<Check> all() {
+    public static List<Check> all(Recipe recipe) {
         return List.of(
                 new RestoreFinished(),
                 new HostFitCheck(),
@@ -64,7 +65,7 @@ public final class StandardChecks {
                 new ContainerdHolds(),
                 new ImagesCheck(),
                 new KubeletCheck(),
-                new DriftCheck(),
+                new DriftCheck(recipe),
                 new VersionsCheck(),
                 new UnitsCheck(),
                 new ControllerManagerCheck(),

@@ -76,6 +76,16 @@ volumes:
   - ca-certs|k8s-certs|kubeconfig|flexvolume-dir|etcd-(data|certs(-\d+)?)|etc-pki(-ca-trust|-tls-certs)?|(etc|usr-share|usr-local-share)-ca-certificates
 requests:
   - kube-apiserver 250m|kube-controller-manager 200m|kube-scheduler 100m|etcd 100(m|Mi)
+# From 1.15 on. The threshold of the startup probe follows kubeadm's timeout.
+livenessProbe:
+  - httpGet.((host|port|scheme)=.*|path=/(healthz?|livez|readyz)(\?.*)?)|timeoutSeconds=15|successThreshold=1
+  - failureThreshold=8|initialDelaySeconds=1[05]|periodSeconds=10|exec.command=.*etcdctl.*
+readinessProbe:
+  - httpGet.((host|port|scheme)=.*|path=/(healthz?|livez|readyz)(\?.*)?)|timeoutSeconds=15|successThreshold=1
+  - failureThreshold=3|periodSeconds=1
+startupProbe:
+  - httpGet.((host|port|scheme)=.*|path=/(healthz?|livez|readyz)(\?.*)?)|timeoutSeconds=15|successThreshold=1
+  - failureThreshold=\d+|(initialDelay|period)Seconds=10
 
 # The specs of kube-proxy and CoreDNS from 1.14 on, with the API's defaults and kha's additions. The first line is what differs by release.
 addon:

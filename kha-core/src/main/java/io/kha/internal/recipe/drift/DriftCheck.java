@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.Brief;
 import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
+import io.kha.step.Recipe;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -17,17 +18,11 @@ import java.util.stream.Stream;
 
 /** Reports the files of nodes that are missing, edited by hand, or not in force. */
 public final class DriftCheck extends NamedCheck {
-    private static final List<Comparison> COMPARISONS = List.of(
-            new LostFiles(),
-            new RuntimeConfig(),
-            new Credentials(),
-            new RunningFlags(),
-            new OwnFiles(),
-            new EditsByHand(),
-            new KubeletOverrides());
+    private final OwnFiles own;
 
-    public DriftCheck() {
+    public DriftCheck(Recipe recipe) {
         super("node/drift", DriftCheck::checked);
+        own = new OwnFiles(recipe);
     }
 
     static List<Host> checked(Cluster cluster) {
@@ -38,8 +33,8 @@ public final class DriftCheck extends NamedCheck {
                 .toList();
     }
 
-    private static List<Comparison> comparisons(Host host, Cluster cluster) {
-        return Where.isNode(cluster, host) ? COMPARISONS : List.of(new OwnFiles());
+    private List<Comparison> comparisons(Host host, Cluster cluster) {
+        return Where.isNode(cluster, host) ? List.of(new LostFiles(), new RuntimeConfig(), new Credentials(), new RunningFlags(), own, new EditsByHand(), new KubeletOverrides()) : List.of(own);
     }
 
     @Override

@@ -60,7 +60,7 @@ public final class DriftReview {
             var written = Lists.only(Op.WriteFile.class, ops).stream()
                     .map(Op.WriteFile::path)
                     .toList();
-            var own = written.isEmpty() ? List.<Drift>of() : new OwnFiles().drift(seen, plan.fleet());
+            var own = written.isEmpty() ? List.<Drift>of() : new OwnFiles(plan.recipe()).drift(seen, plan.fleet());
             return Stream.concat(
                     own.stream()
                             .filter(it -> written.contains(it.path())

@@ -9,9 +9,9 @@ import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -22,7 +22,7 @@ import java.util.List;
 /** The edits by hand of the files that kubeadm writes. */
 final class EditsByHand implements Comparison {
     static boolean areCompared(Host host, Cluster cluster) {
-        return cluster.binaries().isEmpty() && Release.of(cluster).isMaintained() && Where.isNode(cluster, host);
+        return NodeFile.areKnown(cluster) && Where.isNode(cluster, host);
     }
 
     @Override
@@ -57,7 +57,7 @@ final class EditsByHand implements Comparison {
         if (!areCompared(seen.host(), fleet.cluster())) {
             return List.of();
         }
-        return Lists.concat(inDocuments(Baseline.Source.ANY, seen, fleet), new KubeletEdits(seen, fleet).flags())
+        var edits = Lists.concat(inDocuments(Baseline.Source.ANY, seen, fleet), new KubeletEdits(seen, fleet).flags())
                 .stream()
                 .map(edit -> new Drift(
                         edit.path(),
@@ -65,5 +65,9 @@ final class EditsByHand implements Comparison {
                         "is edited: " + edit.name() + " " + edit.verb(),
                         edit.howToKeep(fleet) + "; otherwise undo the edit in the file"))
                 .toList();
+        var invalid = new Drift(NodeFile.CONFIG, Drift.Kind.EDITED, "is not valid YAML", "correct it; or delete it and " + LostFiles.APPLY);
+        return LostFiles.listed(seen, "whole").contains(NodeFile.CONFIG) && YamlTrees.ifReadable(seen.text(NodeFile.CONFIG)).isEmpty()
+                ? Lists.with(edits, invalid)
+                : edits;
     }
 }

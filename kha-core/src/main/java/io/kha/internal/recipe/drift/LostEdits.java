@@ -7,7 +7,6 @@ import io.kha.Problem;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.Reviewer;
@@ -21,7 +20,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** The edits by hand that a plan overwrites. It goes by the scripts that a plan shows, so it holds for every step and every kind of plan. */
+/** The edits by hand that a plan overwrites. It goes by the scripts that a plan shows, because an apply asks again, and a saved plan has nothing else. */
 public final class LostEdits {
     private static final Pattern WORD = Pattern.compile("'([^']*)'");
 
@@ -108,20 +107,17 @@ public final class LostEdits {
     }
 
     private static List<Edit> ofKeys(PlannedStep step, Seen seen, Fleet fleet) {
-        var file =
-                Known.orEmpty(() -> EncryptionFile.inUse(seen, fleet.cluster())).orElse("");
-        var defined = fleet.cluster()
-                .kubeadm()
-                .extraArgs(Kubeadm.Component.APISERVER)
-                .getOrDefault(EncryptionConfig.FLAG, file);
-        if (file.isEmpty() || (!defined.equals(file) && StepId.SETTINGS_CONTROL_PLANE.is(step))) {
-            return List.of(); // that step compares the keys of the two files
-        }
+        // Without an answer, losses() throws too, and the plan is refused for that.
         return Known.asked(() -> edits(step, seen, fleet)).orElse(List.of()).stream()
                 .filter(edit -> edit.path().equals(Apiservers.MANIFEST.path()) && !edit.removed())
-                .filter(edit -> edit.name().equals("--" + EncryptionConfig.FLAG)
-                        || (StaticPod.VOLUME + file + "/")
-                                .startsWith(edit.name().replaceFirst("/?$", "/")))
+                .filter(edit -> {
+                    var apiserver = StaticPod.of(seen, "kube-apiserver");
+                    var defined = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.APISERVER).get(EncryptionConfig.FLAG);
+                    var otherFile = defined != null && !defined.equals(apiserver.flags().get(EncryptionConfig.FLAG));
+                    // That step compares the keys of the two files.
+                    return ManifestEdits.decrypts(apiserver, edit.name())
+                            && !(otherFile && StepId.SETTINGS_CONTROL_PLANE.is(step));
+                })
                 .toList();
     }
 }

@@ -2,17 +2,23 @@ package io.kha.internal.recipe.drift;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Host;
+import io.kha.internal.adoption.SettingValues;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
@@ -23,11 +29,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what was changed by hand in the manifest of a static pod. */
 record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
+    private static final String REPOSITORY = "imageRepository";
+    private static final Pattern ADVERTISED = Pattern.compile("advertise-address\\.endpoint: ['\"]?([^\\s'\"]+)");
+
     static List<Edit> of(String program, Baseline.Source source, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         if (!cluster.masters().contains(seen.host())
@@ -40,6 +52,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         }
         return Lists.concat(
                 manifest.edits(source),
+                manifest.keys(source),
+                manifest.image(),
                 manifest.subnet("service-cluster-ip-range", "serviceSubnet"),
                 manifest.subnet("cluster-cidr", "podSubnet"));
     }
@@ -57,6 +71,68 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                                 .isPresent()
                 ? List.of(new Edit(path(), "--" + flag, false, Optional.empty()))
                 : List.of();
+    }
+
+    /** Whether the apiserver needs a setting to read its encryption keys. */
+    static boolean decrypts(StaticPod apiserver, String name) {
+        var file = apiserver.flags().getOrDefault(EncryptionConfig.FLAG, "");
+        return !file.isEmpty()
+                && (name.equals("--" + EncryptionConfig.FLAG)
+                        || (StaticPod.VOLUME + file + "/").startsWith(name.replaceFirst("/?$", "/")));
+    }
+
+    /** If nothing tells what kubeadm was given, a flag or volume for the keys that the definition lacks is an edit. This needs no API. */
+    private List<Edit> keys(Baseline.Source source) {
+        var file = pod.flags().getOrDefault(EncryptionConfig.FLAG, EncryptionConfig.PATH);
+        if (source == Baseline.Source.ANY || file.equals(EncryptionConfig.PATH)) {
+            return List.of();
+        }
+        var defined = StaticPod.given(pod.program(), Baseline.document("ClusterConfiguration", fleet));
+        var untold = Baseline.isChanging(SettingGroup.APISERVER, seen)
+                || Patches.areUnknown(seen.text(path()), fleet.cluster(), pod.program())
+                || (source == Baseline.Source.DEFINITION
+                        && Baseline.noted(SettingGroup.APISERVER, seen, fleet).isEmpty());
+        if (!untold || !defined.flags().getOrDefault(EncryptionConfig.FLAG, file).equals(file)) {
+            return List.of();
+        }
+        var kept = defined.settings(PkiFiles.USUAL).values().keySet();
+        var mounted = kept.stream().anyMatch(name -> name.startsWith(StaticPod.VOLUME) && decrypts(pod, name));
+        var patches = String.join("", Patches.texts(fleet.cluster(), pod.program()));
+        return pod.settings(PkiFiles.USUAL).differences(Map.of()).stream()
+                .filter(name -> decrypts(pod, name) && !patches.contains(subject(name)))
+                .filter(name -> name.startsWith(StaticPod.VOLUME) ? !mounted : !kept.contains(name))
+                .map(name -> new Edit(path(), name, false, keptBy(name)))
+                .toList();
+    }
+
+    /** Any version is right, since upgrades compare that. etcd keeps its image when the repository changes, so nothing tells its own. */
+    private List<Edit> image() {
+        var image = pod.container().path("image").asText();
+        var from = image.replaceFirst("/(hyperkube|" + pod.program() + "):v1\\.[\\w.-]+$", "");
+        Predicate<String> gives = repository ->
+                repository.isEmpty() ? from.matches("registry\\.k8s\\.io|k8s\\.gcr\\.io") : repository.equals(from);
+        return group().filter(group -> !image.isEmpty() && !Baseline.isChanging(group, seen))
+                .filter(any -> !gives.test(Baseline.document("ClusterConfiguration", fleet).path(REPOSITORY).asText()))
+                .flatMap(group -> Baseline.noted(group, seen, fleet))
+                .filter(noted -> !gives.test(noted.getOrDefault(REPOSITORY, "")) && !isPatched("image", image))
+                .flatMap(any -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet)))
+                .filter(stored -> !gives.test(stored.path(REPOSITORY).asText()))
+                .map(any -> Optional.of(Edit.below(from, "images", "repository")).filter(it -> !from.equals(image)))
+                .map(keptBy -> List.of(new Edit(path(), "the image", false, keptBy)))
+                .orElse(List.of());
+    }
+
+    /** Whether kubeadm gives a flag the host's address, and it has another. The annotation tells the address of a host that has moved. */
+    private boolean hasOtherAddress(String name) {
+        if (!name.matches("--(advertise-address|(initial-)?(advertise|listen)-(client|peer)-urls)")) {
+            return false;
+        }
+        UnaryOperator<String> host = url -> Ip.canonical(url.replaceFirst(".*//\\[?(.*?)]?:\\d+$", "$1"));
+        var has = host.apply(pod.flags().getOrDefault(name.substring(2), ""));
+        return !has.equals(seen.host().address())
+                && (fleet.cluster().masters().stream().map(Host::address).anyMatch(has::equals)
+                        || Matches.of(ADVERTISED, seen.text(Apiservers.MANIFEST.path()))
+                                .anyMatch(endpoint -> !host.apply("//" + endpoint).equals(has)));
     }
 
     private String path() {
@@ -88,7 +164,9 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                 given.apply(Baseline.document("ClusterConfiguration", fleet)),
                 () -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet))
                         .map(given));
-        var file = pod.settings(folder);
+        var all = pod.settings(folder);
+        var own = all.own().stream().filter(name -> !hasOtherAddress(name)).collect(Collectors.toSet());
+        var file = new SettingValues(all.values(), own, all.lacking());
         return baseline
                 .edits(
                         file,
@@ -156,7 +234,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             var flag = SecretRule.maskedTree(Edit.below(values.get(0), name.substring(2)));
             return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it))
                             .orElse(Edit.below(flag, "etcd", "extraArgs")))
-                    .filter(any -> values.size() == 1);
+                    .filter(any -> values.size() == 1 && !hasOtherAddress(name));
         }
         var spec = JsonTrees.JSON.createObjectNode();
         var container = spec.putArray("containers").addObject().put("name", pod.program());
@@ -181,6 +259,13 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             container.set(
                     "resources",
                     Edit.below(pod.container().path("resources").path(kind).path(subject), kind, subject));
+        } else if (name.startsWith(StaticPod.PROBE)) {
+            // A probe has only one handler, and the patch is for all masters.
+            var probe = container.putObject(subject).putNull("httpGet");
+            pod.container().path(subject).properties().forEach(it -> probe.set(it.getKey(), it.getValue().deepCopy()));
+            probe.findParents("host").stream()
+                    .filter(handler -> handler.path("host").asText().equals(seen.host().address()))
+                    .forEach(handler -> ((ObjectNode) handler).remove("host"));
         } else if (name.startsWith(StaticPod.CONTAINER)) {
             spec.withArray("/containers").add(item(pod.spec().path("containers"), "name", subject));
         } else {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.drift;
 
 import io.kha.Cluster;
+import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.KubeletCertificates;
 import io.kha.internal.recipe.components.StaticPods;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
  * @param name the pod, or the last word of kubeadm's phase
  */
 record NodeFile(String path, Kind kind, String name) {
-    static final String CONFIG = "/var/lib/kubelet/config.yaml";
-    static final String FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
+    static final String CONFIG = NodeFiles.KUBELET_PATH;
+    static final String FLAGS = NodeFiles.FLAGS_PATH;
     static final String CLIENT = KubeletCertificates.PKI + "kubelet-client-current.pem";
     static final String CA = PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE;
 

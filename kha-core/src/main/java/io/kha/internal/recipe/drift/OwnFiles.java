@@ -2,6 +2,8 @@ package io.kha.internal.recipe.drift;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.InvalidClusterException;
+import io.kha.Kubeadm;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.nodes.KubeletSkew;
@@ -12,6 +14,7 @@ import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.endpoint.NginxRuns;
 import io.kha.internal.recipe.endpoint.ProxyCheck;
 import io.kha.internal.recipe.endpoint.ReadyApiserversListed;
+import io.kha.internal.recipe.etcd.EtcdConfigured;
 import io.kha.internal.recipe.etcd.EtcdGuarded;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.History;
@@ -23,6 +26,7 @@ import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.render.UnitFiles;
@@ -32,6 +36,7 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
+import io.kha.step.Recipe;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
@@ -42,6 +47,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +57,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds edits of the files that kha renders, by asking their steps what they would write. */
-final class OwnFiles implements Comparison {
+record OwnFiles(Recipe recipe) implements Comparison {
     private static final Function<Cluster, List<Host>> BEHIND_VIP =
             Where.when(cluster -> cluster.endpoint().vip().isPresent(), Cluster::masters);
     private static final List<Placement> WRITERS = List.of(
@@ -69,15 +75,22 @@ final class OwnFiles implements Comparison {
 
     private static final Pattern ETCD_UNIT = Pattern.compile("(?s)KHA_CONFIG=(\\w+).*?\nExecStart=(\\S+)");
 
-    private static Stream<Step> writers(Host host, Cluster cluster) {
+    /** A recipe that replaces or wraps a step may give its files any content. */
+    private boolean has(Step own) {
+        return recipe.placements().stream()
+                .anyMatch(it -> own.getClass().isInstance(it.step()) && it.step().id().equals(own.id()));
+    }
+
+    private Stream<Step> writers(Host host, Cluster cluster) {
         return WRITERS.stream()
                 .filter(it -> it.where().apply(cluster).contains(host))
-                .map(Placement::step);
+                .map(Placement::step)
+                .filter(this::has);
     }
 
     /** The steps of these units need the binaries, which a check does not have. */
-    private static Map<String, String> units(Host host, Cluster cluster) {
-        return Where.isNode(cluster, host) && NodeFile.areKnown(cluster) && KubernetesFiles.sent(cluster)
+    private Map<String, String> units(Host host, Cluster cluster) {
+        return EditsByHand.areCompared(host, cluster) && KubernetesFiles.sent(cluster) && has(new KubernetesFiles())
                 ? Map.of(KubernetesFiles.UNIT, KubeletUnit.unit(), UnitFiles.KUBEADM_DROP_IN, KubeletUnit.dropIn())
                 : Map.of();
     }
@@ -119,7 +132,7 @@ final class OwnFiles implements Comparison {
     @Override
     public List<Drift> drift(Seen seen, Fleet fleet) {
         var wanted = new TreeMap<>(units(seen.host(), fleet.cluster()));
-        if (ContainerdNeed.hosts(fleet.cluster()).contains(seen.host())) {
+        if (ContainerdNeed.hosts(fleet.cluster()).contains(seen.host()) && has(new ContainerdPlaced())) {
             wanted.putAll(Known.orElse(() -> ContainerdPlaced.unitFiles(seen, fleet.cluster()), Map.of()));
         }
         writers(seen.host(), fleet.cluster()).forEach(step -> {
@@ -156,8 +169,30 @@ final class OwnFiles implements Comparison {
     private static Map<String, String> ofBinaries(Seen seen, Fleet fleet) {
         var files = new HashMap<String, String>();
         HostUnit.of(HostUnit.programs(seen.host(), fleet.cluster()), seen.host(), fleet)
-                .forEach(unit -> files.putAll(unit.written(seen)));
+                .forEach(unit -> files.putAll(Optional.of(unit.written(seen))
+                        .filter(texts -> !texts.isEmpty())
+                        .or(() -> Known.orEmpty(() -> applied(seen, fleet)
+                                .flatMap(last -> FleetCache.get(fleet, last, () -> earlier(last, fleet.cluster())))
+                                .map(was -> new HostUnit(unit.program(), unit.host(), was, unit.inventory()).written(seen))))
+                        .orElse(Map.of())));
         return files;
+    }
+
+    /** The definition with the version, flags and fields of an apply. A unit's digest tells whether it was written from that. */
+    private static Optional<Cluster> earlier(History.Entry last, Cluster cluster) {
+        var was = Documents.first(last.definition());
+        try {
+            return Optional.of(cluster.with(c -> c.kubernetes(was.path("kubernetes").asText()).kubeadm(k -> {
+                for (var program : Kubeadm.Component.values()) {
+                    var key = program.name().toLowerCase(Locale.ROOT).replace("_m", "M");
+                    k = k.extraArgs(program, KubeadmSettings.arguments(was.at("/kubeadm/extraArgs/" + key)));
+                }
+                return k.kubelet(Documents.fields(was.at("/kubeadm/kubelet").toString()))
+                        .kubeProxy(Documents.fields(was.at("/kubeadm/kubeProxy").toString()));
+            })));
+        } catch (InvalidClusterException | IllegalArgumentException mixed) {
+            return Optional.empty(); // today's other settings do not go with these, so no unit was written from them
+        }
     }
 
     static boolean hasEtcdUnit(Host host, Cluster cluster) {
@@ -167,10 +202,10 @@ final class OwnFiles implements Comparison {
     }
 
     /** The binary and its digest are taken from the unit. Earlier releases wrote the flags in another order. */
-    private static Map<String, String> ofEtcd(Seen seen, Fleet fleet) {
+    private Map<String, String> ofEtcd(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var unit = ETCD_UNIT.matcher(hasEtcdUnit(seen.host(), cluster) ? seen.text(EtcdUnit.PATH) : "");
-        if (!unit.find()) {
+        if (!unit.find() || !has(new EtcdConfigured())) {
             return Map.of();
         }
         var sorted = EtcdArguments.of(

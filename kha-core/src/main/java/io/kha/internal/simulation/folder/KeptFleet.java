@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.render.PkiFiles;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.host.FleetParts;
@@ -14,6 +15,8 @@ import io.kha.internal.simulation.kubernetes.Vips;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +43,9 @@ public final class KeptFleet {
     }
 
     private record Stored(List<Machine> machines, JsonNode shared) {}
+
+    /** Stored after the shared parts, where earlier releases ignore it. */
+    private static final int REVISION = 1;
 
     public final SimulatedFleet fleet;
     private final FleetFile file;
@@ -95,7 +101,22 @@ public final class KeptFleet {
         for (int i = 0; i < shared().size() && !stored.machines().isEmpty(); i++) {
             codec.fill(shared().get(i), stored.shared().required(i));
         }
+        if (!stored.shared().has(shared().size())) {
+            fleet.hosts().forEach(KeptFleet::addHealthcheckClient);
+        }
         FleetParts.of(fleet).unlocked = this::saveIfIdle;
+    }
+
+    /** Before revision 1, the simulated kubeadm left this pair out. */
+    private static void addHealthcheckClient(SimulatedHost host) {
+        for (var end : List.of(PkiFiles.CERTIFICATE, PkiFiles.KEY)) {
+            var from = PkiFiles.FOLDER + "etcd/peer" + end;
+            var to = PkiFiles.FOLDER + "etcd/healthcheck-client" + end;
+            var file = host.file(from);
+            if (file.isFile() && !host.file(to).exists()) {
+                host.write(to, file.mode(), file.owner(), host.text(from).getBytes(StandardCharsets.UTF_8));
+            }
+        }
     }
 
     /** Adds a new host. One that is in no cluster gives its name or its address up. */
@@ -158,7 +179,7 @@ public final class KeptFleet {
             }
         }
         if (!used.isEmpty()) {
-            var all = Lists.with(others, new Stored(used, codec.write(shared())));
+            var all = Lists.with(others, new Stored(used, ((ArrayNode) codec.write(shared())).add(REVISION)));
             file.write(Json.object().<ObjectNode>set("fleets", codec.write(all)));
         }
     }
