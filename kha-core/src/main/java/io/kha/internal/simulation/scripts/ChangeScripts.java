@@ -108,12 +108,12 @@ record ChangeScripts(SimulatedHost host) {
 
     /** {@code set-control-plane PROGRAM..} */
     void setControlPlane(byte[] script, List<String> programs) {
-        new KubeadmAddons(host).upload(document(script, "ClusterConfiguration"));
         var node = new KubeadmNode(host, "init", document(script, "ClusterConfiguration"));
         var local = document(script, "InitConfiguration").withObject("/localAPIEndpoint");
         programs.forEach(program -> node.manifest(program, local));
         KubeadmPatches.of(host, document(script, "InitConfiguration")).apply(programs);
         HostParts.of(host).files.flush();
+        new KubeadmAddons(host).upload(document(script, "ClusterConfiguration"));
     }
 
     /** {@code write-again FILE..} */
