@@ -55,6 +55,15 @@ record Failure(String where, IOException why) {
                 .stream().map(Failure::toString).distinct().collect(Collectors.joining("; "));
     }
 
+    /** The same without the tunnel's host, so that an address which refuses all hosts has one short reason. */
+    Failure fromAnyHost() {
+        return why.getCause() instanceof TransportException tunnel
+                        && tunnel.kind() == Kind.UNREACHABLE
+                        && tunnel.getCause() instanceof IOException reason
+                ? new Failure(where, reason)
+                : this;
+    }
+
     private static Kind kind(List<Failure> failures) {
         if (failures.stream().anyMatch(Failure::untrusted)) {
             return Kind.HOST_KEY;

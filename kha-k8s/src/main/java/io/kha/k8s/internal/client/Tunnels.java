@@ -54,6 +54,7 @@ public final class Tunnels implements Reach {
         var failures = new ArrayList<Failure>();
         try {
             var answer = tryInTurn(request, server, there, 0, failures);
+            failures.replaceAll(Failure::fromAnyHost);
             return answer == null ? new ApiAnswer(0, Failure.words(failures)) : answer;
         } finally {
             there.forEach(this::forget);
