@@ -504,7 +504,7 @@ class KubernetesApiTest {
         assertEquals(200, read("/api/v1/nodes").status());
         var direct = read("https://" + ApiServer.VIP + ":8443/readyz");
         assertEquals(0, direct.status());
-        assertTrue(direct.body().contains("192.168.60.80 port 8443: m1: Connection refused"), direct.body());
+        assertTrue(direct.body().contains("192.168.60.80 port 8443: Connection refused"), direct.body());
         host.route(VIP, server.port);
         assertEquals(new ApiAnswer(200, "ok"), read("https://" + ApiServer.VIP + ":8443/readyz"));
     }
