@@ -138,6 +138,14 @@ class RootCauseTest extends WithSnapshots {
     }
 
     @Test
+    void theNextStepIsForEachDeadHost() {
+        List.of(host(0), host(1), host(2)).forEach(fleet::crash);
+        var next = kha.verify(cluster).toString().lines().toList().get(2);
+        says("make ip-10-0-0-1 reachable", next);
+        says("(likewise ip-10-0-0-2, ip-10-0-0-3)", next);
+    }
+
+    @Test
     void aLostQuorum() {
         List.of(host(0), host(1)).forEach(fleet::crash);
         host(2).stop(KUBELET); // starting it would not help

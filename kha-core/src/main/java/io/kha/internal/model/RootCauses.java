@@ -58,8 +58,12 @@ public final class RootCauses {
                     .distinct()
                     .toList();
             lines.add("cause: " + (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + shortened(first.cause()));
-            lines.add("next: "
-                    + (first.next().length() > LONG ? "follow the remedy of the first error below" : first.next()));
+            var next = first.next().length() > LONG ? "follow the remedy of the first error below" : first.next();
+            var unnamed = hosts.stream()
+                    .filter(host -> general(next, host, addresses).equals(next))
+                    .toList();
+            boolean forOne = first.hosts().size() == 1 && hosts.size() > 1 && unnamed.size() == hosts.size() - 1;
+            lines.add("next: " + next + (forOne ? " (likewise " + Lists.few(unnamed) + ")" : ""));
         }
         Lists.grouped(shown, this::onAnyHost).forEach((common, equal) -> lines.add(line(common, equal)));
         return lines;

@@ -61,9 +61,10 @@ public final class VersionsCheck extends NamedCheck {
         var version = running(fleet).values().stream()
                 .max(Comparator.naturalOrder())
                 .filter(newest -> newest.minor() > fleet.cluster().kubernetes().minor());
-        return version.map(newest -> "set " + Remedy.SET_VERSION.in(fleet, newest) + ", and ")
-                        .orElse("")
-                + Remedy.APPLY.applied(fleet.cluster());
+        var apply = Remedy.APPLY.applied(fleet.cluster());
+        return version.map(newest -> "set " + Remedy.SET_VERSION.in(fleet, newest) + ", and " + apply
+                        + " (if this definition is an old copy, the cluster's history has the current one)")
+                .orElse(apply);
     }
 
     @Override
