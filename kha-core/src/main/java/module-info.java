@@ -22,6 +22,8 @@ module io.kha.core {
             io.kha.ssh;
     exports io.kha.internal.nodes to
             io.kha.k8s;
+    exports io.kha.internal.objects to
+            io.kha.k8s;
     exports io.kha.internal.remedy to
             io.kha.k8s,
             io.kha.ssh;

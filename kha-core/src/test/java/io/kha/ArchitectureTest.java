@@ -142,6 +142,7 @@ class ArchitectureTest {
                         "io.kha.internal.recipe..",
                         "io.kha.internal.render..",
                         "io.kha.step..",
+                        "io.kha.internal.objects..",
                         "io.kha.internal.step..")
                 .should()
                 .dependOnClassesThat()

@@ -1,6 +1,6 @@
 package io.kha.internal.model;
 
-import io.kha.internal.step.DryRun;
+import io.kha.internal.objects.DryRun;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.List;

@@ -7,12 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.model.ChartValues;
+import io.kha.internal.objects.DryRun;
+import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
-import io.kha.internal.step.DryRun;
 import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.LiveObjects;
-import io.kha.internal.step.ObjectChanges;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -50,12 +51,12 @@ final class ChartKinds {
 
     /** Without those that somebody else has written, or that another release has too. */
     static List<Outdated> outdated(Chart chart, Stream<JsonNode> definitions, Fleet fleet) {
-        var given = new LinkedHashMap<ChartObject, JsonNode>();
+        var given = new LinkedHashMap<ObjectName, JsonNode>();
         definitions
                 .filter(it -> it.path("apiVersion").asText().equals(VERSION))
-                .forEach(it -> given.put(ChartObject.of(it, ""), it));
+                .forEach(it -> given.put(ObjectName.of(it, ""), it));
         var now = PlannedFleet.advisory(fleet);
-        var live = ChartObject.live(given.keySet(), now);
+        var live = ObjectName.live(given.keySet(), now);
         var outdated = new ArrayList<Outdated>();
         var doubtful = new LinkedHashMap<DryRun, Outdated>();
         given.forEach((object, wanted) -> {
@@ -99,7 +100,7 @@ final class ChartKinds {
                         .allMatch(entry -> entry.path("manager").asText().equals("helm"));
     }
 
-    private static boolean isShared(ChartObject definition, Chart chart, Fleet now) {
+    private static boolean isShared(ObjectName definition, Chart chart, Fleet now) {
         return Revision.in(now, Revision.ALL).stream()
                 .filter(revision -> !revision.isOf(chart))
                 .flatMap(Revision::definitions)
@@ -118,7 +119,7 @@ final class ChartKinds {
             var why = pair.refused().or(() -> ChartState.upgraded(chart, fleet).stream()
                     .flatMap(Revision::objects)
                     .filter(it -> it.kind().equals(spec.at("/names/kind").asText()))
-                    .map(ChartObject::apiVersion)
+                    .map(ObjectName::apiVersion)
                     .filter(version -> version.startsWith(group) && !served.contains(version))
                     .findFirst()
                     .map(version -> "it no longer serves " + version + ", which the installed release uses"));
@@ -165,7 +166,7 @@ final class ChartKinds {
                         .map(what -> Loss.of(
                                 Loss.OBJECT_DATA,
                                 Fleet.API.name(),
-                                ChartObject.DEFINITION + "/" + pair.name(),
+                                ObjectName.DEFINITION + "/" + pair.name(),
                                 step,
                                 "the chart " + chart.name() + " no longer defines " + what
                                         + ", so objects of this kind lose their values there")))

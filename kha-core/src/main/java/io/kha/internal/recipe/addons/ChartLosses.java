@@ -3,8 +3,9 @@ package io.kha.internal.recipe.addons;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Loss;
-import io.kha.internal.step.LiveObjects;
-import io.kha.internal.step.ObjectChanges;
+import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -23,23 +24,23 @@ final class ChartLosses {
     private ChartLosses() {}
 
     /** The objects of a revision that Helm must not delete: those with data, those of manifests, and those that were there before kha. */
-    static Stream<ChartObject> spared(Revision revision, Fleet now) {
+    static Stream<ObjectName> spared(Revision revision, Fleet now) {
         var others = new ArrayList<>(Purge.objects(now));
         others.removeAll(unfit(revision, now));
         if (!now.cluster().addons().purged().contains(revision.name())) {
             revision.beforeKha(now).ifPresent(found -> found.objects().forEach(others::add));
         }
-        var shared = ChartObject.among(revision.objects().toList(), others, now);
+        var shared = ObjectName.among(revision.objects().toList(), others, now);
         return revision.objects().filter(object -> object.holdsData() || shared.contains(object));
     }
 
     /** The objects of manifests that a release's cannot be changed into. Helm deletes its own, and they are made anew. */
-    private static Set<ChartObject> unfit(Revision revision, Fleet now) {
-        var given = new HashMap<ChartObject, JsonNode>();
+    private static Set<ObjectName> unfit(Revision revision, Fleet now) {
+        var given = new HashMap<ObjectName, JsonNode>();
         Purge.documents(now.cluster())
-                .forEach(each -> given.put(ChartObject.of(each.getValue(), "default"), each.getValue()));
-        var live = ChartObject.live(
-                ChartObject.among(given.keySet(), revision.objects().toList(), now), now);
+                .forEach(each -> given.put(ObjectName.of(each.getValue(), "default"), each.getValue()));
+        var live = ObjectName.live(
+                ObjectName.among(given.keySet(), revision.objects().toList(), now), now);
         live.entrySet()
                 .removeIf(each -> Move.isOfManifests(each.getValue())
                         || Move.fits(each.getKey(), Objects.requireNonNull(given.get(each.getKey())), each.getValue()));
@@ -47,10 +48,10 @@ final class ChartLosses {
     }
 
     /** The objects that go when a release is uninstalled, as the API has them. */
-    static Map<ChartObject, JsonNode> uninstalled(Revision last, List<Move> moves, Fleet now) {
+    static Map<ObjectName, JsonNode> uninstalled(Revision last, List<Move> moves, Fleet now) {
         var staying = Lists.concat(
                 spared(last, now).toList(), moves.stream().map(Move::object).toList());
-        var going = ChartObject.live(ChartObject.without(last.objects().toList(), staying, now), now);
+        var going = ObjectName.live(ObjectName.without(last.objects().toList(), staying, now), now);
         boolean purged = now.cluster().addons().purged().contains(last.name());
         var owners = List.of("/", last.namespace() + "/" + last.name());
         going.values().removeIf(live -> !owners.contains(Helm.release(live)) || (Helm.keeps(live) && !purged));
@@ -89,7 +90,7 @@ final class ChartLosses {
         if (before.isPresent()) {
             var staying = Lists.concat(given.keySet(), spared(before.get(), now).toList());
             var going =
-                    ChartObject.live(ChartObject.without(before.get().objects().toList(), staying, now), now);
+                    ObjectName.live(ObjectName.without(before.get().objects().toList(), staying, now), now);
             going.values().removeIf(Helm::keeps);
             var owned = claims(going.values(), step, now);
             going.entrySet().removeIf(each -> each.getKey().kind().equals("Job") && hasEnded(each.getValue()));
@@ -104,14 +105,14 @@ final class ChartLosses {
     }
 
     /** The claims that StatefulSets lose when they get these documents. */
-    static List<Loss> scaledDown(Optional<Revision> before, Map<ChartObject, JsonNode> given, String step, Fleet now) {
+    static List<Loss> scaledDown(Optional<Revision> before, Map<ObjectName, JsonNode> given, String step, Fleet now) {
         var losses = new ArrayList<Loss>();
         var sets = given.keySet().stream()
                 .filter(object -> object.kind().equals("StatefulSet"))
                 .toList();
-        ChartObject.live(sets, now).forEach((object, live) -> {
+        ObjectName.live(sets, now).forEach((object, live) -> {
             var earlier = before.stream().flatMap(revision -> revision.documents()
-                    .filter(each -> ChartObject.of(each, revision.namespace()).equals(object)));
+                    .filter(each -> ObjectName.of(each, revision.namespace()).equals(object)));
             boolean hadReplicas = earlier.anyMatch(each -> each.path("spec").hasNonNull("replicas"));
             losses.addAll(
                     scaledDown(live, Objects.requireNonNull(given.get(object)).path("spec"), hadReplicas, step, now));
@@ -121,7 +122,7 @@ final class ChartLosses {
 
     /** Helm gives each field of the new revision its value, whoever has changed it. */
     private static List<Loss> byHand(
-            Chart chart, Revision before, Optional<Map<ChartObject, JsonNode>> given, String step, Fleet now) {
+            Chart chart, Revision before, Optional<Map<ObjectName, JsonNode>> given, String step, Fleet now) {
         var fields = ChartObjects.byHand(chart, before, now);
         given.ifPresent(objects -> {
             var earlier = Map.copyOf(fields);
@@ -138,10 +139,10 @@ final class ChartLosses {
     }
 
     /** A value that is missing among the chart's values gives an empty password, and the Secret may have had the only copy. */
-    private static List<Loss> emptiedSecrets(Revision before, Map<ChartObject, JsonNode> given, String step) {
+    private static List<Loss> emptiedSecrets(Revision before, Map<ObjectName, JsonNode> given, String step) {
         var losses = new ArrayList<Loss>();
         for (var old : before.documents().toList()) {
-            var object = ChartObject.of(old, before.namespace());
+            var object = ObjectName.of(old, before.namespace());
             var next = given.get(object);
             if (next != null && object.kind().equals("Secret")) {
                 long lost = filledKeys(old)

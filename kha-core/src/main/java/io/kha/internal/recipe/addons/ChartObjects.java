@@ -5,11 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.Secret;
+import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.ObjectChanges;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -46,10 +47,10 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
     }
 
     /** How those of these objects differ that are in the cluster and the release's. */
-    static Map<ChartObject, ObjectChanges> changes(Chart chart, Map<ChartObject, JsonNode> given, Fleet now) {
-        var paths = ChartObject.paths(given.keySet(), now);
-        var all = new LinkedHashMap<ChartObject, ObjectChanges>();
-        ChartObject.live(given.keySet(), now).forEach((object, live) -> {
+    static Map<ObjectName, ObjectChanges> changes(Chart chart, Map<ObjectName, JsonNode> given, Fleet now) {
+        var paths = ObjectName.paths(given.keySet(), now);
+        var all = new LinkedHashMap<ObjectName, ObjectChanges>();
+        ObjectName.live(given.keySet(), now).forEach((object, live) -> {
             if (Helm.release(live).equals(chart.namespace() + "/" + chart.name())) {
                 var path = Objects.requireNonNull(paths.get(object));
                 all.put(object, new ObjectChanges(path, Objects.requireNonNull(given.get(object)), live));
@@ -59,28 +60,28 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
         return all;
     }
 
-    static Map<ChartObject, ObjectChanges> changes(Chart chart, Revision revision, Fleet now) {
+    static Map<ObjectName, ObjectChanges> changes(Chart chart, Revision revision, Fleet now) {
         var key = List.of(ChartObjects.class, chart.name(), revision.manifest());
         return FleetCache.get(now, key, () -> changes(chart, revision.byObject(), now));
     }
 
     /** The fields that were changed by hand, by their objects. */
-    static Map<ChartObject, List<String>> byHand(Chart chart, Revision revision, Fleet now) {
+    static Map<ObjectName, List<String>> byHand(Chart chart, Revision revision, Fleet now) {
         return ObjectChanges.byHand(changes(chart, revision, now), now.seen(Fleet.API));
     }
 
-    private static List<ChartObject> surplus(Chart chart, Revision revision, Fleet now) {
+    private static List<ObjectName> surplus(Chart chart, Revision revision, Fleet now) {
         var all = new LinkedHashMap<>(changes(chart, revision, now));
         all.values().removeIf(it -> !it.hasSurplusKeys());
         return List.copyOf(all.keySet());
     }
 
     /** With their paths. Jobs and pods end, and may be deleted then. */
-    private static Map<ChartObject, String> missing(Revision revision, Fleet now) {
+    private static Map<ObjectName, String> missing(Revision revision, Fleet now) {
         var lasting =
                 revision.objects().filter(it -> !it.kind().matches("Job|Pod")).toList();
-        var paths = ChartObject.paths(lasting, now);
-        paths.keySet().removeAll(ChartObject.live(lasting, now).keySet());
+        var paths = ObjectName.paths(lasting, now);
+        paths.keySet().removeAll(ObjectName.live(lasting, now).keySet());
         return paths;
     }
 
@@ -165,7 +166,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
         return Decision.of("only if Helm leaves them different from the chart's", ops);
     }
 
-    private static Op mend(ChartObject object, ObjectChanges changes, String body, Fleet fleet) {
+    private static Op mend(ObjectName object, ObjectChanges changes, String body, Fleet fleet) {
         return op(
                 "give " + object + " the chart's values", "PATCH", changes.path(), changes.contentType(), body, fleet);
     }

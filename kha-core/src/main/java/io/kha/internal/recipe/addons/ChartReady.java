@@ -7,6 +7,7 @@ import io.kha.Host;
 import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.ReleaseWorkloads;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.workloads.RepairExcuse;
@@ -63,7 +64,7 @@ final class ChartReady extends NamedStep {
     }
 
     /** The workloads of a revision that the cluster does not have. */
-    static List<ChartObject> missing(Revision revision, Fleet fleet) {
+    static List<ObjectName> missing(Revision revision, Fleet fleet) {
         return revision.objects()
                 .filter(object -> object.apiVersion().equals("apps/v1") && KINDS.contains(object.kind()))
                 .filter(object -> workloads(fleet, list(object.kind()).path()).stream()

@@ -4,6 +4,7 @@ import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.model.Charts;
 import io.kha.internal.nodes.NetworkAgents;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
@@ -60,7 +61,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
         var purged = dropped.stream()
                 .flatMap(last -> purged(last, fleet).stream())
                 .distinct()
-                .sorted(Comparator.comparing(object -> object.kind().equals(ChartObject.NAMESPACE)))
+                .sorted(Comparator.comparing(object -> object.kind().equals(ObjectName.NAMESPACE)))
                 .toList();
         // In a purge all records stay to the end, so that after an interruption the next plan finds the same objects to
         // delete and to spare.
@@ -128,7 +129,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
             var purged = purged(last, fleet);
             var going = ChartLosses.uninstalled(last, Move.all(fleet), fleet);
             var owned = ChartLosses.claims(going.values(), id(), fleet).stream()
-                    .filter(claim -> purged.stream().map(ChartObject::toString).noneMatch(claim.name()::equals))
+                    .filter(claim -> purged.stream().map(ObjectName::toString).noneMatch(claim.name()::equals))
                     .toList();
             var staying = "; its CRDs, namespaces and " + (owned.isEmpty() ? "" : "other ") + "volume claims stay";
             losses.add(Loss.of(
@@ -165,29 +166,29 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
     }
 
     /** What is deleted with a release only because the definition asks for it. Namespaces come last: one has the record. */
-    static List<ChartObject> purged(Revision last, Fleet fleet) {
+    static List<ObjectName> purged(Revision last, Fleet fleet) {
         if (!fleet.cluster().addons().purged().contains(last.name())) {
             return List.of();
         }
-        var own = new ChartObject("v1", ChartObject.NAMESPACE, last.namespace(), last.namespace());
+        var own = new ObjectName("v1", ObjectName.NAMESPACE, last.namespace(), last.namespace());
         var all = Stream.of(last.objects(), last.definitions(), claims(last, fleet), Stream.of(own))
                 .flatMap(objects -> objects)
-                .filter(ChartObject::holdsData)
-                .filter(object -> !object.kind().equals(ChartObject.NAMESPACE) || !isNeeded(object.name(), fleet))
+                .filter(ObjectName::holdsData)
+                .filter(object -> !object.kind().equals(ObjectName.NAMESPACE) || !isNeeded(object.name(), fleet))
                 .distinct()
                 .sorted(Comparator.comparing(object -> object.equals(own)))
                 .toList();
         var wanted = Purge.objects(fleet).stream()
-                .filter(object -> !object.kind().equals(ChartObject.DEFINITION)); // Purge refuses these
-        return ChartObject.without(all, wanted.toList(), PlannedFleet.advisory(fleet));
+                .filter(object -> !object.kind().equals(ObjectName.DEFINITION)); // Purge refuses these
+        return ObjectName.without(all, wanted.toList(), PlannedFleet.advisory(fleet));
     }
 
     /** The claims that the release's StatefulSets have made. */
-    private static Stream<ChartObject> claims(Revision last, Fleet fleet) {
+    private static Stream<ObjectName> claims(Revision last, Fleet fleet) {
         return last.documents()
                 .filter(object -> object.path("kind").asText().equals("StatefulSet"))
                 .flatMap(set -> {
-                    var namespace = ChartObject.of(set, last.namespace()).namespace();
+                    var namespace = ObjectName.of(set, last.namespace()).namespace();
                     var prefixes = Lists.stream(set.at("/spec/volumeClaimTemplates"))
                             .map(template -> ApiLists.name(template) + "-" + ApiLists.name(set))
                             .toList();
@@ -196,7 +197,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                             .stream()
                             .map(ApiLists::name)
                             .filter(name -> prefixes.contains(name.replaceFirst("-[0-9]+$", "")))
-                            .map(name -> new ChartObject("v1", ChartObject.CLAIM, namespace, name));
+                            .map(name -> new ObjectName("v1", ObjectName.CLAIM, namespace, name));
                 });
     }
 
@@ -212,6 +213,6 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                                 && !cluster.addons().purged().contains(other.name()))
                 || Purge.objects(fleet).stream()
                         .anyMatch(object -> namespace.equals(
-                                object.kind().equals(ChartObject.NAMESPACE) ? object.name() : object.namespace()));
+                                object.kind().equals(ObjectName.NAMESPACE) ? object.name() : object.namespace()));
     }
 }

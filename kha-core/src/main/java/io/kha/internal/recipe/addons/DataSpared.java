@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.addons;
 
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -75,7 +76,7 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
         var now = PlannedFleet.advisory(fleet);
         var going = ChartLosses.uninstalled(last, Move.all(fleet), now).keySet();
         var spared = ChartLosses.spared(last, now).collect(Collectors.toSet());
-        var live = ChartObject.live(
+        var live = ObjectName.live(
                         last.objects()
                                 .filter(object -> !spared.contains(object))
                                 .toList(),

@@ -5,6 +5,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
@@ -80,14 +81,14 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
             return Optional.empty();
         }
         var versions = new LinkedHashMap<String, List<JsonNode>>();
-        var newest = new LinkedHashMap<String, ChartObject>();
+        var newest = new LinkedHashMap<String, ObjectName>();
         all.forEach(revision -> revision.documents().forEach(document -> {
-            var object = ChartObject.of(document, revision.namespace());
+            var object = ObjectName.of(document, revision.namespace());
             var key = object.argument();
             versions.computeIfAbsent(key, absent -> new ArrayList<>()).add(document);
             newest.put(key, object);
         }));
-        var live = ChartObject.live(newest.values(), PlannedFleet.advisory(fleet));
+        var live = ObjectName.live(newest.values(), PlannedFleet.advisory(fleet));
         live.values()
                 .removeIf(
                         it -> since == 0 && !Helm.release(it).equals(last.get().toString()));

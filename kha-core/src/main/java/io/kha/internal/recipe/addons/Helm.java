@@ -3,6 +3,7 @@ package io.kha.internal.recipe.addons;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Host;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.util.Lists;
@@ -46,20 +47,20 @@ final class Helm {
     }
 
     /** Deletes objects, or tells Helm to keep them; no operation if there are none. */
-    static List<Op> objects(String verb, Stream<ChartObject> objects) {
+    static List<Op> objects(String verb, Stream<ObjectName> objects) {
         return objects(verb, objects, List.of());
     }
 
     /** @param found those of them that are also marked as having been there before kha */
-    static List<Op> objects(String verb, Stream<ChartObject> objects, List<ChartObject> found) {
+    static List<Op> objects(String verb, Stream<ObjectName> objects, List<ObjectName> found) {
         var all = objects.map(object -> object.argument() + (found.contains(object) ? "/found" : ""));
         var names = all.distinct().toList();
         return names.isEmpty() ? List.of() : List.of(objects(verb, names).partOf(anyObjects(verb)));
     }
 
     /** Makes objects those of a chart's release; no operation if there are none. */
-    static List<Op> given(Chart to, Stream<ChartObject> objects) {
-        var names = objects.map(ChartObject::argument).distinct().toList();
+    static List<Op> given(Chart to, Stream<ObjectName> objects) {
+        var names = objects.map(ObjectName::argument).distinct().toList();
         return names.isEmpty()
                 ? List.of()
                 : List.of(objects("give", Lists.concat(List.of(to.namespace() + "/" + to.name()), names))

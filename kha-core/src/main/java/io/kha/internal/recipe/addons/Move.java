@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.internal.adoption.FoundAddons;
-import io.kha.internal.step.ObjectChanges;
+import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.objects.ObjectName;
+import io.kha.internal.objects.TakenOver;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.internal.step.TakenOver;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import java.util.Optional;
  * @param ignored whether the chart gives it other values, which Helm would not set
  * @param done whether the object is marked as the chart's
  */
-record Move(ChartObject object, Chart to, boolean kept, boolean found, boolean ignored, boolean done) {
+record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ignored, boolean done) {
     /** An object with other values in these cannot be changed into its new owner's. It is deleted, and made anew. */
     private static final List<String> IMMUTABLE = List.of(
             "/spec/selector/matchLabels",
@@ -40,7 +41,7 @@ record Move(ChartObject object, Chart to, boolean kept, boolean found, boolean i
             return Optional.empty();
         }
         var dropped = dropped(now);
-        if (!dropped.stream().allMatch(ChartObject::holdsData)) {
+        if (!dropped.stream().allMatch(ObjectName::holdsData)) {
             return Optional.of(Rendering.Mode.CLIENT);
         }
         boolean between = due.size() > 1
@@ -52,14 +53,14 @@ record Move(ChartObject object, Chart to, boolean kept, boolean found, boolean i
     }
 
     /** The objects of dropped releases, and those that manifests no longer have. What is purged is not meant to move. */
-    private static List<ChartObject> dropped(Fleet now) {
+    private static List<ObjectName> dropped(Fleet now) {
         var addons = now.cluster().addons();
         var noted = FoundAddons.objects(now.seen(Fleet.API))
                 .filter(each -> !addons.purged().contains(each.addon()))
                 .map(Purge::object)
                 .toList();
-        var dropped = new ArrayList<ChartObject>();
-        ChartObject.live(ChartObject.without(noted, Purge.objects(now), now), now)
+        var dropped = new ArrayList<ObjectName>();
+        ObjectName.live(ObjectName.without(noted, Purge.objects(now), now), now)
                 .forEach((object, live) -> {
                     if (isOfManifests(live)) {
                         dropped.add(object);
@@ -83,26 +84,26 @@ record Move(ChartObject object, Chart to, boolean kept, boolean found, boolean i
     /** The moves that the renderings show. */
     static List<Move> all(Fleet fleet) {
         var now = PlannedFleet.advisory(fleet);
-        var given = new LinkedHashMap<Chart, Map<ChartObject, JsonNode>>();
+        var given = new LinkedHashMap<Chart, Map<ObjectName, JsonNode>>();
         for (var chart : rendering(now).isEmpty() ? List.<Chart>of() : ChartState.due(now)) {
             Rendering.of(chart, Rendering.Mode.CLIENT, fleet).ifPresent(found -> given.put(chart, found.objects()));
         }
-        var left = new HashSet<ChartObject>();
+        var left = new HashSet<ObjectName>();
         given.forEach((chart, objects) -> ChartState.upgraded(chart, now)
                 .ifPresent(before ->
-                        left.addAll(ChartObject.without(before.objects().toList(), objects.keySet(), now))));
-        var leaving = given.isEmpty() ? List.<ChartObject>of() : Lists.concat(dropped(now), left);
+                        left.addAll(ObjectName.without(before.objects().toList(), objects.keySet(), now))));
+        var leaving = given.isEmpty() ? List.<ObjectName>of() : Lists.concat(dropped(now), left);
         var moves = new ArrayList<Move>();
         given.forEach((chart, objects) -> {
-            var moving = ChartObject.among(objects.keySet(), leaving, now);
-            ChartObject.live(chart.takesOver() ? objects.keySet() : List.of(), now)
+            var moving = ObjectName.among(objects.keySet(), leaving, now);
+            ObjectName.live(chart.takesOver() ? objects.keySet() : List.of(), now)
                     .forEach((object, live) -> {
                         if (isNobodys(live)) {
                             moving.add(object);
                         }
                     });
-            var ofUpgraded = ChartObject.among(moving, left, now);
-            ChartObject.live(moving, now).forEach((object, live) -> {
+            var ofUpgraded = ObjectName.among(moving, left, now);
+            ObjectName.live(moving, now).forEach((object, live) -> {
                 var wanted = Objects.requireNonNull(objects.get(object));
                 if (object.holdsData() || fits(object, wanted, live)) {
                     boolean done = Helm.release(live).equals(chart.namespace() + "/" + chart.name());
@@ -120,17 +121,17 @@ record Move(ChartObject object, Chart to, boolean kept, boolean found, boolean i
         return moves;
     }
 
-    private static boolean wasFound(ChartObject object, JsonNode live, Fleet now) {
+    private static boolean wasFound(ObjectName object, JsonNode live, Fleet now) {
         var ofReleases = Revision.in(now, Revision.ALL).stream()
                 .filter(revision -> Helm.release(live).equals(revision.namespace() + "/" + revision.name()))
                 .flatMap(revision -> revision.objectsBeforeKha(now));
         return live.at("/metadata/annotations").has(TakenOver.MARK)
                 || (isOfManifests(live) && FoundAddons.isTakenOver(live, now.seen(Fleet.API)))
-                || !ChartObject.among(List.of(object), ofReleases.toList(), now).isEmpty();
+                || !ObjectName.among(List.of(object), ofReleases.toList(), now).isEmpty();
     }
 
     /** Helm and server-side apply both leave what the new owner does not give, so a container of another name would run beside its successor. */
-    static boolean fits(ChartObject object, JsonNode given, JsonNode live) {
+    static boolean fits(ObjectName object, JsonNode given, JsonNode live) {
         return !object.kind().equals("Job")
                 && (containers(given).isEmpty() || containers(given).containsAll(containers(live)))
                 && IMMUTABLE.stream()

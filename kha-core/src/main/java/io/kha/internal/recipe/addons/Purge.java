@@ -9,9 +9,10 @@ import io.kha.Cluster;
 import io.kha.Problem;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.Charts;
+import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.AllAddons;
-import io.kha.internal.step.LiveObjects;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
@@ -90,14 +91,14 @@ public final class Purge {
         var lines = new ArrayList<String>();
         for (var last : dropped) {
             ChartsRemoved.purged(last, fleet).stream()
-                    .filter(object -> object.kind().equals(ChartObject.DEFINITION))
+                    .filter(object -> object.kind().equals(ObjectName.DEFINITION))
                     .forEach(object -> lines.addAll(used(object.name(), last.name(), all, fleet)));
         }
         // A CRD that moves to other manifests stays. What manifests need of each other is checked where their objects
         // are deleted.
         FoundAddons.objects(fleet.seen(Fleet.API))
                 .filter(noted -> cluster.addons().purged().contains(noted.addon())
-                        && noted.kind().equals(ChartObject.DEFINITION))
+                        && noted.kind().equals(ObjectName.DEFINITION))
                 .filter(noted -> ofManifests.stream()
                         .noneMatch(other ->
                                 isDefinition(other.getValue(), object(noted).name())))
@@ -122,7 +123,7 @@ public final class Purge {
             namespaces.put(given.name(), given.namespace());
         }
         return texts.entrySet().stream().flatMap(text -> placed(
-                        YamlTrees.ifReadable(text.getValue()).stream().flatMap(ChartObject::unlisted),
+                        YamlTrees.ifReadable(text.getValue()).stream().flatMap(ObjectName::unlisted),
                         namespaces.getOrDefault(text.getKey(), "default"))
                 .map(object -> Map.entry(text.getKey(), object)));
     }
@@ -133,7 +134,7 @@ public final class Purge {
             return objects;
         }
         JsonNode own = JSON.valueToTree(
-                Map.of("apiVersion", "v1", "kind", ChartObject.NAMESPACE, "metadata", Map.of("name", namespace)));
+                Map.of("apiVersion", "v1", "kind", ObjectName.NAMESPACE, "metadata", Map.of("name", namespace)));
         return Stream.concat(Stream.of(own), objects.map(object -> {
             JsonNode copy = object.deepCopy();
             if (copy.path("metadata") instanceof ObjectNode metadata
@@ -145,18 +146,18 @@ public final class Purge {
     }
 
     /** The objects of the definition's manifests and of those that it keeps, each with its owner. */
-    private static List<Map.Entry<String, ChartObject>> manifests(Fleet fleet) {
+    private static List<Map.Entry<String, ObjectName>> manifests(Fleet fleet) {
         var cluster = fleet.cluster();
-        var all = new ArrayList<Map.Entry<String, ChartObject>>();
+        var all = new ArrayList<Map.Entry<String, ObjectName>>();
         documents(cluster)
-                .forEach(each -> all.add(Map.entry(each.getKey(), ChartObject.of(each.getValue(), "default"))));
+                .forEach(each -> all.add(Map.entry(each.getKey(), ObjectName.of(each.getValue(), "default"))));
         FoundAddons.objects(PlannedFleet.advisory(fleet).seen(Fleet.API))
                 .filter(noted -> cluster.addons().kept().contains(noted.addon()))
                 .forEach(noted -> all.add(Map.entry(noted.addon(), object(noted))));
         return all;
     }
 
-    static List<ChartObject> objects(Fleet fleet) {
+    static List<ObjectName> objects(Fleet fleet) {
         return manifests(fleet).stream().map(Map.Entry::getValue).toList();
     }
 
@@ -168,22 +169,22 @@ public final class Purge {
                                 && object.getValue().namespace().equals(namespace));
     }
 
-    static ChartObject object(FoundAddons.Noted noted) {
+    static ObjectName object(FoundAddons.Noted noted) {
         var path = noted.path();
-        return new ChartObject(
+        return new ObjectName(
                 path.replaceFirst("^/(?:api|apis(?=/))/((?:[^/]+/)?v\\d[^/]*)/.*", "$1"),
                 noted.kind(),
                 path.replaceFirst("^.*?/namespaces/([^/]+)/.*|.*", "$1"),
                 path.substring(path.lastIndexOf('/') + 1));
     }
 
-    private static boolean isDefinition(ChartObject object, String name) {
-        return object.kind().equals(ChartObject.DEFINITION) && object.name().equals(name);
+    private static boolean isDefinition(ObjectName object, String name) {
+        return object.kind().equals(ObjectName.DEFINITION) && object.name().equals(name);
     }
 
     /** A line if some of these objects need a CRD. Its name has the group and the plural, and the API tells the plural's kind. */
     private static List<String> used(
-            String definition, String addon, List<Map.Entry<String, ChartObject>> objects, Fleet fleet) {
+            String definition, String addon, List<Map.Entry<String, ObjectName>> objects, Fleet fleet) {
         var group = definition.replaceFirst("^[^.]*\\.", "") + "/";
         var lists = objects.stream()
                 .map(object -> object.getValue().apiVersion())

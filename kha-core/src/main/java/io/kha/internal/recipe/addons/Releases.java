@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.PlannedStep;
 import io.kha.internal.model.Charts;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import java.time.Instant;
@@ -50,7 +51,7 @@ public final class Releases {
     private static List<JsonNode> hookPods(Revision revision, String event) {
         var pods = new ArrayList<JsonNode>();
         for (var hook : revision.hooks().toList()) {
-            var object = ChartObject.of(hook, revision.namespace());
+            var object = ObjectName.of(hook, revision.namespace());
             if (object.kind().matches("Job|Pod")
                     && hook.at("/metadata/annotations/helm.sh~1hook").asText().contains(event)
                     && (object.kind().equals("Job") ? hook.at("/spec/template") : hook) instanceof ObjectNode pod) {

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.model.Charts;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
@@ -118,9 +119,9 @@ record Rendering(Mode mode, String text, Chart chart) {
         return Revision.SEPARATOR.splitAsStream(text.split(KINDS, 2)[0]).skip(1);
     }
 
-    Map<ChartObject, JsonNode> objects() {
-        return ChartObject.index(
-                texts().flatMap(each -> YamlTrees.ifReadable(each).stream()).flatMap(ChartObject::unlisted),
+    Map<ObjectName, JsonNode> objects() {
+        return ObjectName.index(
+                texts().flatMap(each -> YamlTrees.ifReadable(each).stream()).flatMap(ObjectName::unlisted),
                 chart.namespace());
     }
 

@@ -10,6 +10,7 @@ import io.kha.Secret;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.ObjectConditions;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.Lists;
@@ -116,7 +117,7 @@ final class Revision {
         return number() == 1 ? Optional.empty() : last(in(fleet, list));
     }
 
-    Stream<ChartObject> objectsBeforeKha(Fleet fleet) {
+    Stream<ObjectName> objectsBeforeKha(Fleet fleet) {
         return beforeKha(fleet).stream().flatMap(Revision::objects);
     }
 
@@ -171,8 +172,8 @@ final class Revision {
         return other;
     }
 
-    Map<ChartObject, JsonNode> byObject() {
-        return ChartObject.index(documents(), namespace());
+    Map<ObjectName, JsonNode> byObject() {
+        return ObjectName.index(documents(), namespace());
     }
 
     /** Records this revision as failed with these objects, and as the one that Helm compares with. */
@@ -228,16 +229,16 @@ final class Revision {
 
     /** The objects that the templates gave, without hooks. */
     Stream<JsonNode> documents() {
-        return texts().flatMap(text -> YamlTrees.ifReadable(text).stream()).flatMap(ChartObject::unlisted);
+        return texts().flatMap(text -> YamlTrees.ifReadable(text).stream()).flatMap(ObjectName::unlisted);
     }
 
-    Stream<ChartObject> objects() {
-        return documents().map(object -> ChartObject.of(object, namespace()));
+    Stream<ObjectName> objects() {
+        return documents().map(object -> ObjectName.of(object, namespace()));
     }
 
-    private Stream<ChartObject> objectsIn(Stream<String> texts) {
+    private Stream<ObjectName> objectsIn(Stream<String> texts) {
         return texts.flatMap(text -> YamlTrees.ifReadable(text).stream())
-                .map(object -> ChartObject.of(object, namespace()));
+                .map(object -> ObjectName.of(object, namespace()));
     }
 
     private Stream<String> texts() {
@@ -245,7 +246,7 @@ final class Revision {
     }
 
     /** The objects of the chart's folder {@code crds}. Helm does not record those of subcharts. */
-    Stream<ChartObject> definitions() {
+    Stream<ObjectName> definitions() {
         return objectsIn(definitionTexts());
     }
 
@@ -266,7 +267,7 @@ final class Revision {
     }
 
     /** The hooks that Helm deletes only after they have succeeded. If it did not get there, it cannot create them again. */
-    Stream<ChartObject> blockingHooks() {
+    Stream<ObjectName> blockingHooks() {
         return objectsIn(blockingHookTexts())
                 .filter(object -> !object.holdsData() && !object.name().isEmpty());
     }
@@ -302,7 +303,7 @@ final class Revision {
     /**
      * Marks objects as kept, if some are not. An uninstallation looks for that mark in this record, not in the objects.
      */
-    Optional<Op> sparing(Predicate<ChartObject> stays, Fleet fleet) {
+    Optional<Op> sparing(Predicate<ObjectName> stays, Fleet fleet) {
         var spared = texts().map(text -> spared(text, stays)).toList();
         if (spared.equals(texts().toList())) {
             return Optional.empty();
@@ -333,10 +334,10 @@ final class Revision {
     }
 
     /** Helm looks at documents, so a list with one such object is kept as a whole. */
-    private String spared(String text, Predicate<ChartObject> stays) {
+    private String spared(String text, Predicate<ObjectName> stays) {
         for (var document : YamlTrees.ifReadable(text)) {
-            if (ChartObject.unlisted(document)
-                            .map(object -> ChartObject.of(object, namespace()))
+            if (ObjectName.unlisted(document)
+                            .map(object -> ObjectName.of(object, namespace()))
                             .anyMatch(stays)
                     && !Helm.keeps(document)) {
                 var metadata = document.withObject("/metadata");

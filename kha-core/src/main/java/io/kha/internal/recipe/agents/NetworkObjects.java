@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Manifests;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.addons.Releases;
-import io.kha.internal.step.LiveObjects;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
@@ -29,7 +29,7 @@ final class NetworkObjects {
      * @param chart empty for an object of manifests
      * @param limit how long its pods are waited for; empty if they are not
      */
-    record Item(LiveObjects.Name name, JsonNode given, Optional<Chart> chart, Optional<Duration> limit) {
+    record Item(ObjectName name, JsonNode given, Optional<Chart> chart, Optional<Duration> limit) {
         boolean isConfigMap() {
             return name.kind().equals("ConfigMap");
         }
@@ -68,20 +68,11 @@ final class NetworkObjects {
                 .filter(text -> !DEFINITION.matcher(text).find()) // megabytes that need no parsing
                 .flatMap(text -> YamlTrees.ifReadable(text).stream())
                 .flatMap(object -> object.has("items") ? Lists.stream(object.path("items")) : Stream.of(object))
-                .map(object -> new Item(name(object, namespace), object, chart, limit))
+                .map(object -> new Item(ObjectName.of(object, namespace), object, chart, limit))
                 .filter(item -> (item.name().apiVersion() + " " + item.name().kind())
                         .matches("apps/v1 (DaemonSet|Deployment)|v1 ConfigMap"))
                 .filter(item ->
                         (item.name().namespace() + item.name().name()).matches("[a-z0-9.-]+")) // the API refuses others
                 .toList();
-    }
-
-    private static LiveObjects.Name name(JsonNode object, String otherwise) {
-        var namespace = object.at("/metadata/namespace").asText("");
-        return new LiveObjects.Name(
-                object.path("apiVersion").asText(),
-                object.path("kind").asText(),
-                namespace.isEmpty() ? otherwise : namespace,
-                object.at("/metadata/name").asText());
     }
 }

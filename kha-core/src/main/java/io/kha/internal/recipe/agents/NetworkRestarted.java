@@ -2,12 +2,13 @@ package io.kha.internal.recipe.agents;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.model.NetworkWorkloads;
+import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.addons.Releases;
 import io.kha.internal.recipe.agents.NetworkObjects.Item;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.LiveObjects;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
@@ -120,13 +121,13 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
     }
 
     /** Whether an earlier step of the plan changes an object. */
-    private static boolean isChanged(Item item, Map<LiveObjects.Name, Read.Api> paths, Fleet fleet) {
+    private static boolean isChanged(Item item, Map<ObjectName, Read.Api> paths, Fleet fleet) {
         return Known.asked(() -> fleet.seen(Fleet.API).get(Objects.requireNonNull(paths.get(item.name()))))
                 .isEmpty();
     }
 
     /** The API notes no time for a patch that only removes keys, so Helm's records are asked too. */
-    private static Stream<Instant> changes(Item config, Map<LiveObjects.Name, JsonNode> live, Fleet now) {
+    private static Stream<Instant> changes(Item config, Map<ObjectName, JsonNode> live, Fleet now) {
         var noted = Stream.ofNullable(live.get(config.name()))
                 .flatMap(object -> Lists.stream(object.at("/metadata/managedFields")))
                 .filter(entry -> entry.hasNonNull("time")
@@ -170,7 +171,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
                 "/api/v1/namespaces/" + workload.at("/metadata/namespace").asText() + "/pods?labelSelector=" + labels);
     }
 
-    private static Op restart(Item item, Map<LiveObjects.Name, Read.Api> paths, Content patch) {
+    private static Op restart(Item item, Map<ObjectName, Read.Api> paths, Content patch) {
         var object = Objects.requireNonNull(paths.get(item.name()));
         return ApiLists.merge(
                 "restart the pods of " + words(item) + ", one after the other", object.path(), patch, object);

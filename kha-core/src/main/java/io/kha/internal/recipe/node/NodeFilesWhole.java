@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
@@ -10,7 +11,6 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.Templates;
 import io.kha.internal.step.FixedReadsStep;
-import io.kha.internal.step.LiveObjects;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;

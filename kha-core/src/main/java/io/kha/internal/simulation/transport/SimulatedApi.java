@@ -1,5 +1,6 @@
 package io.kha.internal.simulation.transport;
 
+import io.kha.internal.objects.DryRun;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.Faults;
 import io.kha.internal.simulation.host.HostParts;
@@ -12,7 +13,6 @@ import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.kubernetes.NodeProxies;
 import io.kha.internal.simulation.objects.ApiDefaults;
-import io.kha.internal.step.DryRun;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.testing.Failure;

@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.client;
 
-import io.kha.internal.step.DryRun;
+import io.kha.internal.objects.DryRun;
 import io.kha.step.Fleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;

@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.client;
 
-import io.kha.internal.step.DryRun;
+import io.kha.internal.objects.DryRun;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Loss;
-import io.kha.internal.step.LiveObjects;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.UnexpectedAnswer;
 import io.kha.k8s.internal.objects.ManagedFields;

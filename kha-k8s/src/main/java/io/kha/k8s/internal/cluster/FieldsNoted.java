@@ -2,7 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Secret;
-import io.kha.internal.step.FieldMarks;
+import io.kha.internal.objects.FieldMarks;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;

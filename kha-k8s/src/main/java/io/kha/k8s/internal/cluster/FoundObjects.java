@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import com.google.gson.JsonObject;
-import io.kha.internal.step.TakenOver;
+import io.kha.internal.objects.TakenOver;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.json.Doc;

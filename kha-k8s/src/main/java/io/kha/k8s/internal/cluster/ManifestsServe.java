@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.step.AllAddons;
-import io.kha.internal.step.ObjectChanges;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Lists;

@@ -8,7 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import io.kha.internal.step.LiveObjects;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.step.Seen;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Read;

@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kha.KhaException;
-import io.kha.internal.step.ObjectChanges;
+import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Doc;

@@ -3,7 +3,7 @@ package io.kha.k8s.internal.objects;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.kha.internal.step.ObjectChanges;
+import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.json.Doc;
 import java.util.ArrayList;

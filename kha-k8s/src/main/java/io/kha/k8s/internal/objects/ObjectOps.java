@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.objects;
 
-import io.kha.internal.step.DryRun;
+import io.kha.internal.objects.DryRun;
 import io.kha.k8s.internal.json.Doc;
 import io.kha.transport.Content;
 import io.kha.transport.Op;

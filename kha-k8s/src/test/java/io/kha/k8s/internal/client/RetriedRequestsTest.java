@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.step.DryRun;
+import io.kha.internal.objects.DryRun;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
 import io.kha.transport.Read;

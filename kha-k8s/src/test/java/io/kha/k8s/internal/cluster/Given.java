@@ -2,7 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.internal.step.DryRun;
+import io.kha.internal.objects.DryRun;
 import io.kha.step.Cells;
 import io.kha.step.Check;
 import io.kha.step.Decision;

@@ -1,4 +1,4 @@
-package io.kha.internal.step;
+package io.kha.internal.objects;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

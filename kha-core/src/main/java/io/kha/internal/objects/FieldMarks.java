@@ -1,4 +1,4 @@
-package io.kha.internal.step;
+package io.kha.internal.objects;
 
 import static io.kha.internal.util.JsonTrees.orMissing;
 

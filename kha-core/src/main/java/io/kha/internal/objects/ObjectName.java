@@ -1,9 +1,7 @@
-package io.kha.internal.recipe.addons;
+package io.kha.internal.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Loss;
-import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.step.LiveObjects;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.Collection;
@@ -11,72 +9,60 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An object of a release.
+ * The name of an object.
  *
- * @param namespace the release's, if the object names none or belongs to none
+ * @param namespace ignored for a cluster-scoped kind; a chart's object that names none has its release's
  */
-record ChartObject(String apiVersion, String kind, String namespace, String name) {
-    static final String CLAIM = "PersistentVolumeClaim";
-    static final String NAMESPACE = "Namespace";
-    static final String DEFINITION = "CustomResourceDefinition";
+public record ObjectName(String apiVersion, String kind, String namespace, String name) {
+    public static final String CLAIM = "PersistentVolumeClaim";
+    public static final String NAMESPACE = "Namespace";
+    public static final String DEFINITION = "CustomResourceDefinition";
     private static final String VOLUME = "PersistentVolume";
 
-    static ChartObject of(JsonNode object, String releaseNamespace) {
+    public static ObjectName of(JsonNode object, String defaultNamespace) {
         var namespace = object.at("/metadata/namespace").asText("");
-        return new ChartObject(
+        return new ObjectName(
                 object.path("apiVersion").asText(),
                 object.path("kind").asText(),
-                namespace.isEmpty() ? releaseNamespace : namespace,
-                ApiLists.name(object));
+                namespace.isEmpty() ? defaultNamespace : namespace,
+                object.at("/metadata/name").asText());
     }
 
     /** The objects of a document: its items if it is a list, otherwise itself. */
-    static Stream<JsonNode> unlisted(JsonNode document) {
+    public static Stream<JsonNode> unlisted(JsonNode document) {
         return document.path("kind").asText().endsWith("List") && document.has("items")
                 ? Lists.stream(document.path("items"))
                 : Stream.of(document);
     }
 
-    static Map<ChartObject, JsonNode> index(Stream<JsonNode> objects, String releaseNamespace) {
-        var index = new LinkedHashMap<ChartObject, JsonNode>();
-        objects.forEach(object -> index.put(of(object, releaseNamespace), object));
+    public static Map<ObjectName, JsonNode> index(Stream<JsonNode> objects, String defaultNamespace) {
+        var index = new LinkedHashMap<ObjectName, JsonNode>();
+        objects.forEach(object -> index.put(of(object, defaultNamespace), object));
         return index;
     }
 
     /** Those of the objects that exist, as the API has them. */
-    static Map<ChartObject, JsonNode> live(Collection<ChartObject> objects, Fleet fleet) {
-        var found = new LiveObjects(fleet.seen(Fleet.API))
-                .of(objects.stream().map(ChartObject::toName).toList());
-        var live = new LinkedHashMap<ChartObject, JsonNode>();
-        objects.forEach(object -> live.compute(object, (key, none) -> found.get(object.toName())));
-        return live;
+    public static Map<ObjectName, JsonNode> live(Collection<ObjectName> objects, Fleet fleet) {
+        return new LiveObjects(fleet.seen(Fleet.API)).of(objects);
     }
 
     /** Where the API has the objects, if it serves their kinds. */
-    static Map<ChartObject, String> paths(Collection<ChartObject> objects, Fleet fleet) {
-        var found = new LiveObjects(fleet.seen(Fleet.API))
-                .paths(objects.stream().map(ChartObject::toName).toList());
-        var paths = new LinkedHashMap<ChartObject, String>();
-        objects.forEach(object ->
-                Optional.ofNullable(found.get(object.toName())).ifPresent(read -> paths.put(object, read.path())));
+    public static Map<ObjectName, String> paths(Collection<ObjectName> objects, Fleet fleet) {
+        var paths = new LinkedHashMap<ObjectName, String>();
+        new LiveObjects(fleet.seen(Fleet.API)).paths(objects).forEach((object, read) -> paths.put(object, read.path()));
         return paths;
     }
 
-    private LiveObjects.Name toName() {
-        return new LiveObjects.Name(apiVersion, kind, namespace, name);
-    }
-
     /** The objects that are among the others. Only the API knows whether a kind belongs to namespaces, so it is asked where that decides. */
-    static Set<ChartObject> among(Collection<ChartObject> objects, Collection<ChartObject> others, Fleet fleet) {
+    public static Set<ObjectName> among(Collection<ObjectName> objects, Collection<ObjectName> others, Fleet fleet) {
         var byName = others.stream().collect(Collectors.groupingBy(other -> other.kind + "/" + other.name));
-        var among = new LinkedHashSet<ChartObject>();
-        var doubtful = new LinkedHashMap<ChartObject, List<ChartObject>>();
+        var among = new LinkedHashSet<ObjectName>();
+        var doubtful = new LinkedHashMap<ObjectName, List<ObjectName>>();
         for (var object : objects) {
             var alike = byName.getOrDefault(object.kind + "/" + object.name, List.of());
             if (alike.stream().anyMatch(object::isSurely)) {
@@ -104,33 +90,33 @@ record ChartObject(String apiVersion, String kind, String namespace, String name
     }
 
     /** An object that is known to belong to no namespace has an empty one. */
-    private boolean isSurely(ChartObject other) {
+    private boolean isSurely(ObjectName other) {
         return group().equals(other.group())
                 && (namespace.equals(other.namespace) || namespace.isEmpty() || other.namespace.isEmpty());
     }
 
-    static List<ChartObject> without(Collection<ChartObject> objects, Collection<ChartObject> others, Fleet fleet) {
+    public static List<ObjectName> without(Collection<ObjectName> objects, Collection<ObjectName> others, Fleet fleet) {
         var among = among(objects, others, fleet);
         return objects.stream().filter(object -> !among.contains(object)).toList();
     }
 
-    private String group() {
+    public String group() {
         return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
     }
 
     /** Whether data would go with the object, which is why it is only deleted when asked. */
-    boolean holdsData() {
+    public boolean holdsData() {
         return kind.equals(DEFINITION)
                 || (apiVersion.equals("v1") && List.of(NAMESPACE, CLAIM, VOLUME).contains(kind));
     }
 
     /** The form that the script {@code helm-objects} takes. */
-    String argument() {
+    public String argument() {
         return namespace + "/" + kind + (group().isEmpty() ? "" : "." + group()) + "/" + name;
     }
 
     /** The loss of an object that holds data. */
-    Loss loss(String host, String step) {
+    public Loss loss(String host, String step) {
         return kind.equals(CLAIM)
                 ? Loss.of(Loss.OBJECT, host, toString(), step, "the claim is deleted, and its volume may be too")
                 : Loss.of(

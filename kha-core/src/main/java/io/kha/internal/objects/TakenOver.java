@@ -1,4 +1,4 @@
-package io.kha.internal.step;
+package io.kha.internal.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.util.JsonTrees;

@@ -1,4 +1,4 @@
-package io.kha.internal.step;
+package io.kha.internal.objects;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
@@ -24,29 +24,21 @@ import java.util.stream.LongStream;
 public record LiveObjects(Seen api) {
     public static final Read.Api CLAIMS = new Read.Api("/api/v1/persistentvolumeclaims");
 
-    /** The name of an object. Its namespace does not count for a kind that belongs to none. */
-    public record Name(String apiVersion, String kind, String namespace, String name) {
-        private Read.Api kinds() {
-            return new Read.Api((apiVersion.contains("/") ? "/apis/" : "/api/")
-                    + escaped(apiVersion).replace("%2F", "/"));
-        }
-    }
-
     /** Where the API has these objects, if it serves their kinds. */
-    public Map<Name, Read.Api> paths(Collection<Name> names) {
+    public Map<ObjectName, Read.Api> paths(Collection<ObjectName> names) {
         var named = names.stream()
-                .filter(name -> !name.name.isEmpty() && !name.apiVersion.isEmpty())
+                .filter(name -> !name.name().isEmpty() && !name.apiVersion().isEmpty())
                 .toList();
-        var kinds = answers(named.stream().map(Name::kinds).toList());
-        var paths = new LinkedHashMap<Name, Read.Api>();
+        var kinds = answers(named.stream().map(LiveObjects::kinds).toList());
+        var paths = new LinkedHashMap<ObjectName, Read.Api>();
         for (var name : named) {
-            for (var kind : kinds.getOrDefault(name.kinds(), JSON.missingNode()).path("resources")) {
+            for (var kind : kinds.getOrDefault(kinds(name), JSON.missingNode()).path("resources")) {
                 var plural = kind.path("name").asText();
-                if (kind.path("kind").asText().equals(name.kind) && !plural.contains("/")) {
-                    var namespace = kind.path("namespaced").asBoolean() ? "/namespaces/" + escaped(name.namespace) : "";
+                if (kind.path("kind").asText().equals(name.kind()) && !plural.contains("/")) {
+                    var namespace = kind.path("namespaced").asBoolean() ? "/namespaces/" + escaped(name.namespace()) : "";
                     paths.put(
                             name,
-                            new Read.Api(name.kinds().path() + namespace + "/" + plural + "/" + escaped(name.name)));
+                            new Read.Api(kinds(name).path() + namespace + "/" + plural + "/" + escaped(name.name())));
                 }
             }
         }
@@ -54,14 +46,14 @@ public record LiveObjects(Seen api) {
     }
 
     /** Those of the objects that exist. Takes two rounds of reads, however many they are. */
-    public Map<Name, JsonNode> of(Collection<Name> names) {
+    public Map<ObjectName, JsonNode> of(Collection<ObjectName> names) {
         return at(paths(names));
     }
 
     /** The same for objects whose {@link #paths} are known. */
-    public Map<Name, JsonNode> at(Map<Name, Read.Api> paths) {
+    public Map<ObjectName, JsonNode> at(Map<ObjectName, Read.Api> paths) {
         var objects = answers(paths.values());
-        var found = new LinkedHashMap<Name, JsonNode>();
+        var found = new LinkedHashMap<ObjectName, JsonNode>();
         paths.forEach((name, path) -> found.compute(name, (key, none) -> objects.get(path)));
         return found;
     }
@@ -78,7 +70,7 @@ public record LiveObjects(Seen api) {
     /** The volume claims that Kubernetes deletes with the objects of these uids, also through owners in between. */
     public List<Loss> claimsLostWith(Set<String> uids, String step) {
         var claims = uids.isEmpty() ? List.<JsonNode>of() : claims();
-        var owners = new HashMap<Name, JsonNode>();
+        var owners = new HashMap<ObjectName, JsonNode>();
         for (Collection<JsonNode> below = claims; !below.isEmpty(); ) {
             var above = of(below.stream()
                     .flatMap(object -> owners(object).stream())
@@ -95,8 +87,8 @@ public record LiveObjects(Seen api) {
                         claim.at("/metadata/namespace").asText() + "/PersistentVolumeClaim/"
                                 + claim.at("/metadata/name").asText(),
                         step,
-                        "the claim is deleted with its owner " + owners(claim).get(0).kind + "/"
-                                + owners(claim).get(0).name + ", and its volume may be too"))
+                        "the claim is deleted with its owner " + owners(claim).get(0).kind() + "/"
+                                + owners(claim).get(0).name() + ", and its volume may be too"))
                 .toList();
     }
 
@@ -114,7 +106,7 @@ public record LiveObjects(Seen api) {
                 .boxed()
                 .flatMap(ordinal -> Lists.stream(set.at("/spec/volumeClaimTemplates"))
                         .map(template -> template.at("/metadata/name").asText() + "-" + name + "-" + ordinal))
-                .map(claim -> new Name(
+                .map(claim -> new ObjectName(
                         "v1",
                         "PersistentVolumeClaim",
                         set.at("/metadata/namespace").asText(),
@@ -123,7 +115,7 @@ public record LiveObjects(Seen api) {
                 .map(claim -> Loss.of(
                         Loss.OBJECT,
                         Fleet.API.name(),
-                        claim.namespace + "/" + claim.kind + "/" + claim.name,
+                        claim.namespace() + "/" + claim.kind() + "/" + claim.name(),
                         step,
                         "the claim is deleted, and its volume may be too, because the StatefulSet " + name
                                 + " loses its pod and has whenScaled: Delete"))
@@ -131,7 +123,7 @@ public record LiveObjects(Seen api) {
     }
 
     /** An object goes with the last of its owners. {@code depth} ends a circle of owners. */
-    private static boolean goes(JsonNode object, Set<String> uids, Map<Name, JsonNode> live, int depth) {
+    private static boolean goes(JsonNode object, Set<String> uids, Map<ObjectName, JsonNode> live, int depth) {
         var owners =
                 owners(object).stream().filter(live::containsKey).map(live::get).toList();
         return depth > 0
@@ -140,14 +132,14 @@ public record LiveObjects(Seen api) {
     }
 
     /** Without pods: the claim of a pod is an ephemeral volume, which no rollout leaves either. */
-    private static List<Name> owners(JsonNode object) {
+    private static List<ObjectName> owners(JsonNode object) {
         return Lists.stream(object.at("/metadata/ownerReferences"))
-                .map(owner -> new Name(
+                .map(owner -> new ObjectName(
                         owner.path("apiVersion").asText(),
                         owner.path("kind").asText(),
                         object.at("/metadata/namespace").asText(),
                         owner.path("name").asText()))
-                .filter(owner -> !owner.kind.equals("Pod"))
+                .filter(owner -> !owner.kind().equals("Pod"))
                 .toList();
     }
 
@@ -179,6 +171,11 @@ public record LiveObjects(Seen api) {
             }
         }
         return answers;
+    }
+
+    private static Read.Api kinds(ObjectName name) {
+        return new Read.Api((name.group().isEmpty() ? "/api/" : "/apis/")
+                + escaped(name.apiVersion()).replace("%2F", "/"));
     }
 
     private static String escaped(String word) {
