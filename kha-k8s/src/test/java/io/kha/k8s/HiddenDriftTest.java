@@ -1,6 +1,7 @@
 package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -144,6 +145,92 @@ class HiddenDriftTest {
                                             !before.contains(fleet.host(it).text(path)))
                                     .toList()));
             Converged.to(kha, CLUSTER);
+        }
+    }
+
+    @Test
+    void aKubeletDoesNotStartWithBrokenYaml() {
+        var fleet = Built.fleet(CLUSTER);
+        var master = fleet.host("m1");
+        new HandEdit("m1", HandEdit.CONFIG, "", "", "\\z", " maxPods: [200\n").make(fleet);
+        fleet.crash(master);
+        fleet.boot(master);
+        assertFalse(master.unit("kubelet.service").isActive());
+        fleet.host("w1").delete(HandEdit.CONFIG);
+        try (var kha = Built.kha(fleet)) {
+            says(drift(kha, CLUSTER), "config.yaml is not valid YAML");
+            var diff = kha.plan(CLUSTER).diff();
+            says(diff, "KubeletConfiguration");
+            assertFalse(diff.contains("[200"), "w1 gets the file of another node");
+            master.delete(HandEdit.CONFIG);
+            kha.apply(kha.plan(CLUSTER)).orThrow();
+            assertTrue(kha.plan(CLUSTER).isUpToDate());
+            // The reboot has moved a DNS pod.
+            assertEquals(List.of("dns/pods"), kha.verify(CLUSTER).findings().stream().map(Finding::check).toList());
+        }
+    }
+
+    @Test
+    void aStrayManifestOfEtcdIsNamed() {
+        var external = SINGLE.with(c -> c.etcd(Etcd.external()));
+        var fleet = Built.fleet(external);
+        fleet.host("m1").write(HandEdit.manifest("etcd"), "");
+        try (var kha = Built.kha(fleet)) {
+            says(kha.plan(external).errors().get(0), "etcd.yaml defines no etcd", "delete the file");
+        }
+    }
+
+    @Test
+    void anUpgradeNamesALostConfigFirst() {
+        var fleet = Built.fleet(SINGLE);
+        fleet.host("w1").delete(HandEdit.CONFIG);
+        try (var kha = Built.kha(fleet)) {
+            says(kha.plan(SINGLE.with(c -> c.kubernetes("1.35.0"))).errors().get(0), "w1 lacks " + HandEdit.CONFIG, "1.34.3");
+        }
+    }
+
+    @Test
+    void adviceTellsOfOtherValues() {
+        var fleet = Built.fleet(CLUSTER);
+        Map.of("m1", "3h", "m2", "4h").forEach((host, value) -> {
+            var edit = HandEdit.flag("kube-apiserver", "event-ttl", value);
+            new HandEdit(host, APISERVER, "", "", edit.pattern(), edit.replacement()).make(fleet);
+        });
+        new HandEdit("w1", HandEdit.CONFIG, "", "", "\\z", "maxPods: 20\npodpidslimit: 9\n").make(fleet);
+        var merged = CLUSTER.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "4h")).kubelet(Map.of("maxPods", 150))));
+        try (var kha = Built.kha(fleet)) {
+            says(drift(kha, CLUSTER), "was set on m1, so", "was set on m2, so", "no setting of the definition");
+            says(kha.plan(CLUSTER.with(c -> c.kubernetes("1.35.0"))).destroys(), "was set on m1, so");
+            says(kha.plan(merged).destroys(), "the definition has \"4h\"", "the definition has 150");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kube-apiserver, 1.33.1", "etcd, 3.4.1"})
+    void anOlderCopyIsNotMovedBack(String pod, String version) {
+        var fleet = Built.fleet(CLUSTER);
+        var master = fleet.host("m2");
+        var path = HandEdit.manifest(pod);
+        // The simulated kubeadm gives etcd no image.
+        var image = HandEdit.field("etcd", "", "", "image: registry.k8s.io/etcd:3.6.5-0");
+        CLUSTER.masters().forEach(it -> new HandEdit(it.name(), image.path(), "", "", image.pattern(), image.replacement()).make(fleet));
+        master.write("/root/" + pod + ".yaml.bak", master.text(path).replaceFirst("(" + pod + ":v?)[\\d.]+", "$1" + version));
+        master.delete(path);
+        try (var kha = Built.kha(fleet)) {
+            says(drift(kha, CLUSTER), "would downgrade", "to " + version);
+            says(kha.plan(CLUSTER).errors(), "would downgrade");
+        }
+    }
+
+    @Test
+    void settingsReachApiserversThatAreAllDown() {
+        var fleet = Built.fleet(CLUSTER);
+        CLUSTER.masters().forEach(it -> new HandEdit(it.name(), APISERVER, "", "", ":2379", ":1").make(fleet));
+        var corrected = CLUSTER.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("v", "3"))));
+        try (var kha = Built.kha(fleet)) {
+            says(kha.verify(CLUSTER), "DOWN");
+            Converged.stumblingEverywhere(kha, fleet, kha.plan(corrected), op -> true);
+            Converged.check(kha, corrected);
         }
     }
 

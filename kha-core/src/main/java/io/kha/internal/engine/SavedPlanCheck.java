@@ -50,6 +50,7 @@ final class SavedPlanCheck {
             if (same == null
                     || StepLosses.executed(same).size()
                             < StepLosses.executed(step).size()
+                    || withoutWaits(same) < withoutWaits(step) // a host that is back may wait for more
                     || !commands(same).containsAll(commands(step)) // only a part of one is left
                     || ReadDigests.ownChanged(step)) {
                 changed.add(step.host());
@@ -147,6 +148,10 @@ final class SavedPlanCheck {
     private static boolean within(List<String> shown, List<String> now) {
         var left = new ArrayList<>(shown);
         return now.stream().filter(line -> line.startsWith("  ")).allMatch(left::remove);
+    }
+
+    private static long withoutWaits(PlannedStep step) {
+        return StepLosses.executed(step).stream().filter(op -> !op.kind().equals("await")).count();
     }
 
     private static List<Map<String, String>> commands(PlannedStep step) {

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  *
  * <p>Before a master's apiserver goes, the apiservers of all other masters must be ready. The exception is a master that is down until the
  * same work has had its turn there, because that wait would never end. Such a master is not waited for, and does not ask the others. It
- * has expired certificates, a unit that fails with its present settings, or an interrupted restart, which may have left its kubeconfig
+ * has expired certificates, an apiserver that fails with its present settings, or an interrupted restart, which may have left its kubeconfig
  * unusable.
  */
 public sealed interface Components permits StaticPods, Units {

@@ -2,11 +2,16 @@ package io.kha.internal.recipe.drift;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.definition.NormalForm;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import io.kha.step.Fleet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -49,9 +54,31 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
         return removed ? "was removed by hand" : "was set by hand";
     }
 
+    /** Tells the definition's own value of a flag or field, which a merge would replace. */
+    private Optional<String> defined(Fleet fleet) {
+        var definition = FleetCache.get(fleet, Edit.class, () -> SecretRule.maskedTree(Documents.first(NormalForm.of(fleet.cluster(), fleet.inventory()).yaml())));
+        var key = name.replaceFirst("^--", "");
+        var kept = keptBy.orElseThrow();
+        while (!kept.has(key) && kept.isObject() && kept.size() == 1) {
+            var section = kept.fieldNames().next();
+            kept = kept.path(section);
+            definition = definition.path(section);
+        }
+        return Optional.ofNullable(definition.get(key)).map(value -> "the definition has " + line(value));
+    }
+
+    /** Names the hosts that were given another value, since a definition keeps only one. */
+    private Optional<String> rivals(Fleet fleet) {
+        var hosts = Known.orElse(() -> EditsByHand.byHost(path, fleet), Map.<String, List<Edit>>of()).entrySet().stream()
+                .filter(host -> host.getValue().stream().anyMatch(it -> it.name.equals(name) && !it.keptBy.equals(keptBy)))
+                .map(Map.Entry::getKey)
+                .toList();
+        return hosts.isEmpty() ? Optional.empty() : Optional.of("another value was set on " + Lists.few(hosts) + ", so choose one");
+    }
+
     String howToKeep(Fleet fleet) {
         return keptBy.map(Edit::fields)
-                .map(yaml -> "to keep it, " + Remedy.MERGE_SETTINGS.in(fleet, yaml)
+                .map(yaml -> defined(fleet).or(() -> rivals(fleet)).map(why -> why + "; to give all hosts this value instead, ").orElse("to keep it, ") + Remedy.MERGE_SETTINGS.in(fleet, yaml)
                         + (yaml.contains(SecretRule.MASK) ? " with the file's value for the asterisks" : "")
                         + ", and apply that before any other change")
                 .orElse(

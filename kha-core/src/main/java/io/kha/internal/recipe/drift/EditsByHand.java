@@ -8,8 +8,11 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.Patches;
+import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
@@ -18,6 +21,8 @@ import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The edits by hand of the files that kubeadm writes. */
 final class EditsByHand implements Comparison {
@@ -50,6 +55,24 @@ final class EditsByHand implements Comparison {
         return programs.stream()
                 .flatMap(program -> ManifestEdits.of(program, source, seen, fleet).stream())
                 .toList();
+    }
+
+    /** The edits of one file on all nodes. */
+    static Map<String, List<Edit>> byHost(String path, Fleet planned) {
+        var fleet = PlannedFleet.advisory(planned);
+        var programs = Patches.TARGETS.stream().filter(it -> Apiservers.manifest(it).path().equals(path)).toList();
+        return FleetCache.get(fleet, List.of(EditsByHand.class, path), () -> {
+            var all = new TreeMap<String, List<Edit>>();
+            for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
+                var seen = fleet.seen(node);
+                all.put(node.name(), switch (path) {
+                    case NodeFile.CONFIG -> new KubeletEdits(seen, fleet).fields(Baseline.Source.ANY);
+                    case NodeFile.FLAGS -> new KubeletEdits(seen, fleet).flags();
+                    default -> inManifests(programs, Baseline.Source.ANY, seen, fleet);
+                });
+            }
+            return all;
+        });
     }
 
     @Override

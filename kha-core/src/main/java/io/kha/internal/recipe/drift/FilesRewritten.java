@@ -36,6 +36,7 @@ import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -166,7 +167,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
     private Optional<Decision> refusal(NodeFile file, Seen seen, Fleet fleet) {
         var host = seen.host().name();
         var cluster = fleet.cluster();
-        var moved = LostFiles.moved(file, seen);
+        var moved = LostFiles.moved(file, seen, fleet);
         if (moved.isPresent()) {
             return moved.map(it -> Decision.refused(host, it.sentence(), it.remedy()));
         }
@@ -237,6 +238,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 .filter(node ->
                         Roles.isNode(node) && LostFiles.listed(node, "whole").contains(NodeFile.CONFIG))
                 .map(node -> node.text(NodeFile.CONFIG))
+                .filter(text -> !YamlTrees.ifReadable(text).isEmpty())
                 .findFirst();
     }
 

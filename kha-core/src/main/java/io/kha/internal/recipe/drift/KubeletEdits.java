@@ -7,6 +7,7 @@ import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.settings.SettingsRecovered;
+import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.PkiFiles;
@@ -67,7 +68,8 @@ record KubeletEdits(Seen seen, Fleet fleet) {
                 .map(name -> name.replaceFirst("/.*", ""))
                 .distinct()
                 .map(field -> new Edit(
-                        path, field, !document.has(field), keptBy(document.get(field), "kubeadm", "kubelet", field)))
+                        path, field, !document.has(field), keptBy(document.get(field), "kubeadm", "kubelet", field)
+                                .filter(any -> KubeletFields.meantBy(field).isEmpty())))
                 .toList();
     }
 

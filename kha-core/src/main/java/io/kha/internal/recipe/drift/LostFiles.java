@@ -3,6 +3,7 @@ package io.kha.internal.recipe.drift;
 import io.kha.Cluster;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.CommandOutput;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.node.KubernetesPresent;
@@ -14,13 +15,18 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.shell.Words;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
+import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the {@link NodeFile}s that are missing or empty, and manifests that exist twice. */
 final class LostFiles implements Comparison {
@@ -68,15 +74,32 @@ final class LostFiles implements Comparison {
     }
 
     /** Moving a manifest away is the usual way to stop its pod, so kha does not undo that. */
-    static Optional<Drift> moved(NodeFile file, Seen seen) {
+    static Optional<Drift> moved(NodeFile file, Seen seen, Fleet fleet) {
         return listed(seen, "copy " + file.name()).stream()
                 .findFirst()
                 .map(copy -> new Drift(
                         file.path(),
                         Drift.Kind.BROKEN,
                         "is missing, and seems to have been moved to " + copy,
-                        "if that is the manifest that ran last, run `" + move(copy, file.path())
-                                + "` on the host; or delete that copy and apply a plan, which writes a new manifest"));
+                        Known.asked(() -> outdated(copy, file, seen, fleet))
+                                        .flatMap(why -> why)
+                                        .orElse("if that is the manifest that ran last, run `" + move(copy, file.path()) + "` on the host; or")
+                                + " delete that copy and apply a plan, which writes a new manifest"));
+    }
+
+    /** Tells of a copy from before an upgrade. etcd is compared with the other members, the rest with the host's other pods. */
+    private static Optional<String> outdated(String copy, NodeFile file, Seen seen, Fleet fleet) {
+        var image = Pattern.compile("image: \\S*" + file.name() + ":v?([\\d.]+)");
+        var others = file.name().equals("etcd")
+                ? Apiservers.existing(fleet).stream().flatMap(it -> Matches.of(image, fleet.seen(it).text(file.path())))
+                : Pending.imageVersions(seen);
+        return oldest(others).flatMap(running -> oldest(Matches.of(image, seen.text(copy)))
+                .filter(has -> has.compareTo(running) < 0)
+                .map(has -> "moving it back would downgrade " + file.name() + " from " + running + " to " + has + ", so"));
+    }
+
+    private static Optional<ModuleDescriptor.Version> oldest(Stream<String> versions) {
+        return versions.filter(it -> it.matches("\\d+(\\.\\d+)+")).map(ModuleDescriptor.Version::parse).min(Comparator.naturalOrder());
     }
 
     private static String move(String from, String to) {
@@ -104,7 +127,7 @@ final class LostFiles implements Comparison {
                 var remedy = file.kind() == NodeFile.Kind.SHARED
                         ? "apply a plan, which copies it from another master; if none has it, take it from a backup"
                         : APPLY;
-                all.add(moved(file, seen).orElse(new Drift(file.path(), kind, "is missing or damaged", remedy)));
+                all.add(moved(file, seen, fleet).orElse(new Drift(file.path(), kind, "is missing or damaged", remedy)));
             }
             if (ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
                 all.add(new Drift(Roles.KUBELET.path(), Drift.Kind.BROKEN, "is missing or damaged", APPLY));

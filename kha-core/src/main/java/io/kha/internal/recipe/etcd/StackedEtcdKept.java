@@ -56,13 +56,19 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                     ? otherKind(seen, fleet, seen.get(StackedEtcd.MANIFEST).exists() ? "stacked" : "external")
                     : Decision.satisfied();
         }
+        var servers = EtcdServersCheck.servers(seen);
+        var own = Etcdctl.url(EtcdMember.loopback(seen.host()), fleet.cluster());
         if (!seen.get(StackedEtcd.MANIFEST).exists()) {
             // An interrupted upgrade leaves a stacked member without its manifest, too.
-            var servers = EtcdServersCheck.servers(seen);
-            var own = Etcdctl.url(EtcdMember.loopback(seen.host()), fleet.cluster());
             return etcd.isStacked() && !servers.isEmpty() && !servers.contains(own)
                     ? otherKind(seen, fleet, "external")
                     : Decision.satisfied();
+        }
+        if (!etcd.isStacked() && !servers.isEmpty() && !servers.contains(own) && StaticPod.of(seen, "etcd").flags().isEmpty()) {
+            return Decision.refused(
+                    seen.host().name(),
+                    StackedEtcd.MANIFEST.path() + " defines no etcd, and the cluster's etcd is not stacked",
+                    "delete the file, and plan again");
         }
         return etcd.isStacked() ? Decision.satisfied() : otherKind(seen, fleet, "stacked");
     }

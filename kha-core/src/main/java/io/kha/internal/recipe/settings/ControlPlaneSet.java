@@ -10,7 +10,9 @@ import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
@@ -184,9 +186,19 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
             ops.addAll(KubeletsKnown.awaitServing(fleet));
         }
         if (programs(due, seen, fleet).contains(SettingGroup.APISERVER)) {
-            ops.addAll(Components.awaitOthers(seen, fleet));
+            ops.addAll(Components.awaitOthers(seen, fleet, master -> isDown(master, seen.host(), fleet)));
         }
         return ops;
+    }
+
+    /** An apiserver that runs still waits for all others, unless its interrupted turn keeps them from getting their settings. */
+    private boolean isDown(Host master, Host inTurn, Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        var group = SettingGroup.APISERVER;
+        var mendable = master.equals(inTurn)
+                || (now.seen(inTurn).get(Unfinished.of(group).read()).exists()
+                        && reason(group, now.seen(master), now, Map.of()).isPresent());
+        return mendable && !Known.asked(() -> Apiservers.runs(master, fleet)).orElse(true);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
+import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
@@ -110,13 +111,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
 
         var reasons = new EnumMap<SettingGroup, String>(SettingGroup.class);
         for (var group : groups) {
-            var changed = SettingNotes.inForce(group, seen, fleet)
-                    .map(was -> String.join(
-                            ", ", SettingLines.changed(was, SettingNotes.wanted(group, seen.host(), fleet))))
-                    .filter(names -> !names.isEmpty())
-                    .or(() -> Optional.ofNullable(found.get(group)))
-                    .or(() -> unnoted(group, seen, fleet));
-            Unfinished.of(group).or(seen, changed).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
+            reason(group, seen, fleet, found).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
         }
         if (reasons.isEmpty()) {
             return Decision.satisfied();
@@ -137,10 +132,13 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         }
         var now = PlannedFleet.advisory(fleet);
         if (Pending.upgrade(now) && !Pending.hasBegun(now)) { // once it has begun, a setting may be what lets it end
+            var lost = due.contains(SettingGroup.KUBELET) && now.seen(seen.host()).text(NodeFiles.KUBELET_PATH).trim().isEmpty();
             return Decision.refused(
                     "kubernetes",
-                    "the definition has another version together with " + reason,
-                    "apply the settings and the version one after the other"
+                    lost
+                            ? "an upgrade cannot begin while " + seen.host().name() + " lacks " + NodeFiles.KUBELET_PATH
+                            : "the definition has another version together with " + reason,
+                    "apply the " + (lost ? "repair" : "settings") + " and the version one after the other"
                             + VersionSkew.running(now)
                                     .map(running -> ", first with " + Remedy.SET_VERSION.in(fleet, running))
                                     .orElse(""));
@@ -152,6 +150,16 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         return refusal(due, seen, fleet)
                 .orElseGet(() -> Decision.change(
                         reason, Lists.concat(before(due, seen, fleet), framed.apply(ops(due, seen, fleet)))));
+    }
+
+    /** Why a group is due on a node; empty if it is not. */
+    final Optional<String> reason(SettingGroup group, Seen seen, Fleet fleet, Map<SettingGroup, String> found) {
+        var changed = SettingNotes.inForce(group, seen, fleet)
+                .map(was -> String.join(", ", SettingLines.changed(was, SettingNotes.wanted(group, seen.host(), fleet))))
+                .filter(names -> !names.isEmpty())
+                .or(() -> Optional.ofNullable(found.get(group)))
+                .or(() -> unnoted(group, seen, fleet));
+        return Unfinished.of(group).or(seen, changed);
     }
 
     private List<Op> ops(List<SettingGroup> due, Seen seen, Fleet fleet) {

@@ -16,6 +16,7 @@ import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.internal.simulation.objects.Merges;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
@@ -85,9 +86,14 @@ public final class Kubelet implements Daemon {
     private static ObjectNode fields(SimulatedHost host) {
         var fields = Json.object();
         HostParts.of(host).kubeletFiles.stream()
-                .filter(text -> !Files.isTorn(text))
+                .filter(Kubelet::isReadable)
                 .forEach(text -> Merges.merge(fields, Json.read(text)));
         return fields;
+    }
+
+    private static boolean isReadable(String text) {
+        var documents = YamlTrees.ifReadable(text);
+        return documents.size() == 1 && documents.get(0).isObject();
     }
 
     @Override
@@ -123,6 +129,8 @@ public final class Kubelet implements Daemon {
                 .noneMatch(path -> host.file(path).isFile() && Files.isTorn(host.text(path)));
         return !config.isEmpty()
                         && whole
+                // It reads the file only at a start, which systemd tries again and again.
+                && (HostParts.of(host).kubeletFiles.stream().limit(1).allMatch(Kubelet::isReadable) || isReadable(config))
                         && (folder.isEmpty() || host.file(folder).exists())
                         && serves
                         && way
