@@ -44,6 +44,7 @@ final class Facts {
 
     private final Map<Host, OfHost> hosts = new LinkedHashMap<>();
     private final Map<String, FileState> longFiles = new HashMap<>();
+    final Map<Object, Map.Entry<Object, Object>> parsed = new HashMap<>();
     private final ReadErrors readErrors = new ReadErrors();
     private final Supplier<Instant> clock;
     private final Redactor redactor;

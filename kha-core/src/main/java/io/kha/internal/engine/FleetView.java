@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.ParseCache;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
@@ -135,11 +136,16 @@ final class FleetView implements PlannedFleet, FleetCache {
                 && mastersWithKubeconfig.stream().allMatch(m -> over.get(m, Survey.ADMIN) == Op.Unsettled.UNSETTLED);
     }
 
-    private final class SeenView implements Seen {
+    private final class SeenView implements Seen, ParseCache {
         private final Host host;
 
         SeenView(Host host) {
             this.host = host;
+        }
+
+        @Override
+        public Map<Object, Map.Entry<Object, Object>> parsed() {
+            return facts.parsed;
         }
 
         @Override

@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Loss;
+import io.kha.internal.step.ParseCache;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Urls;
@@ -162,7 +163,7 @@ public record LiveObjects(Seen api) {
         var answers = new HashMap<Read.Api, JsonNode>();
         for (var read : new LinkedHashSet<>(reads)) {
             var answer = api.get(read);
-            var object = JsonTrees.orMissing(answer.body());
+            var object = ParseCache.tree(api, read);
             if (answer.found() && !object.isMissingNode()) {
                 answers.put(read, object);
             } else if (answer.status() != 404) {

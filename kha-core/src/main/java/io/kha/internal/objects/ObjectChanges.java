@@ -65,15 +65,16 @@ public final class ObjectChanges {
         this.path = path;
         this.live = live;
         this.wanted = wanted;
-        var given = wanted.<ObjectNode>deepCopy().remove(List.of("apiVersion", "kind", "status"));
-        given.withObject("/metadata").retain("labels", "annotations");
-        if (isSecret()) {
-            encoded(given, any -> true);
+        var given = shallow(wanted).remove(List.of("apiVersion", "kind", "status"));
+        given.set("metadata", shallow(wanted.path("metadata")).retain("labels", "annotations"));
+        if (hasInstalledVersions()) {
+            given.set("spec", shallow(wanted.path("spec")).without("versions"));
         }
-        this.patch = differing(given, live);
+        var data = isSecret() ? encoded(given.deepCopy(), any -> true) : given;
+        this.patch = differing(data, live);
         this.surplusKeys = live.path("data").properties().stream()
                 .map(Map.Entry::getKey)
-                .filter(key -> isSecret() && !given.path("data").has(key))
+                .filter(key -> isSecret() && !data.path("data").has(key))
                 .filter(key -> owners(live).stream()
                         .filter(owner -> owner.fields().path("f:data").has("f:" + key))
                         .map(Owner::manager)
@@ -84,6 +85,16 @@ public final class ObjectChanges {
 
     public static ObjectChanges of(String path, String wanted, String live) {
         return new ObjectChanges(path, orMissing(wanted), orMissing(live));
+    }
+
+    private static ObjectNode shallow(JsonNode object) {
+        return object instanceof ObjectNode fields ? JSON.createObjectNode().setAll(fields) : JSON.createObjectNode();
+    }
+
+    /** A CRD's versions are one field, which whoever changes anything in it takes from the add-on. So its schemas need no comparison. */
+    private boolean hasInstalledVersions() {
+        return path.startsWith("/apis/apiextensions.k8s.io/")
+                && owners(live).stream().anyMatch(it -> it.installs() && it.fields().path("f:spec").has("f:versions"));
     }
 
     /** A Secret with its {@code stringData} in {@code data}. What is no string stays there, for the API to refuse. */

@@ -61,7 +61,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
     }
 
     static Map<ObjectName, ObjectChanges> changes(Chart chart, Revision revision, Fleet now) {
-        var key = List.of(ChartObjects.class, chart.name(), revision.manifest());
+        var key = List.of(ChartObjects.class, revision);
         return FleetCache.get(now, key, () -> changes(chart, revision.byObject(), now));
     }
 

@@ -12,7 +12,8 @@ import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.ParseCache;
+import io.kha.internal.util.LazySchemas;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
@@ -30,9 +31,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,19 +66,19 @@ final class Revision {
     @Nullable
     private ObjectNode release;
 
+    private final Map<String, List<JsonNode>> parsed = new HashMap<>();
+
     private Revision(JsonNode secret) {
         this.secret = secret;
     }
 
     /** The revisions in a list of Secrets, the oldest first. */
     static List<Revision> in(Fleet fleet, Read.Api list) {
-        return FleetCache.get(
-                fleet,
-                List.of(Revision.class, fleet.seen(Fleet.API).get(list)),
-                () -> ApiLists.items(fleet, list).stream()
-                        .map(Revision::new)
-                        .sorted(Comparator.comparingInt(Revision::number))
-                        .toList());
+        var api = fleet.seen(Fleet.API);
+        return ParseCache.get(api, List.of(Revision.class, list), api.get(list), any -> ApiLists.items(fleet, list).stream()
+                .map(secret -> ParseCache.get(api, List.of(Revision.class, ObjectConditions.name(secret)), secret, Revision::new))
+                .sorted(Comparator.comparingInt(Revision::number))
+                .toList());
     }
 
     /** The revisions of each of kha's releases. */
@@ -162,13 +165,13 @@ final class Revision {
     }
 
     String manifest() {
-        return release().path("manifest").asText();
+        return texts().collect(Collectors.joining("---"));
     }
 
     /** This revision with other objects. */
     Revision with(String manifest) {
         var other = new Revision(secret);
-        other.release = release().deepCopy().put("manifest", manifest);
+        other.release = release().deepCopy().set("manifest", JSON.valueToTree(split(manifest)));
         return other;
     }
 
@@ -178,7 +181,7 @@ final class Revision {
 
     /** Records this revision as failed with these objects, and as the one that Helm compares with. */
     Op asBase(String manifest, Fleet fleet) {
-        var changed = with(manifest).release();
+        var changed = unpacked().put("manifest", manifest);
         changed.withObject("/info").put("status", "failed");
         var patch = JSON.createObjectNode();
         patch.putObject("data").put("release", packed(changed));
@@ -227,9 +230,9 @@ final class Revision {
         return release().path("config");
     }
 
-    /** The objects that the templates gave, without hooks. */
+    /** The objects that the templates gave, without hooks. Callers share them, and must not change them. */
     Stream<JsonNode> documents() {
-        return texts().flatMap(text -> YamlTrees.ifReadable(text).stream()).flatMap(ObjectName::unlisted);
+        return texts().flatMap(this::parsed).flatMap(ObjectName::unlisted);
     }
 
     Stream<ObjectName> objects() {
@@ -237,12 +240,29 @@ final class Revision {
     }
 
     private Stream<ObjectName> objectsIn(Stream<String> texts) {
-        return texts.flatMap(text -> YamlTrees.ifReadable(text).stream())
+        return texts.flatMap(this::parsed)
                 .map(object -> ObjectName.of(object, namespace()));
     }
 
     private Stream<String> texts() {
-        return SEPARATOR.splitAsStream(manifest());
+        return Lists.stream(release().path("manifest")).map(JsonNode::asText);
+    }
+
+    private Stream<JsonNode> parsed(String text) {
+        return parsed.computeIfAbsent(text, LazySchemas::yaml).stream();
+    }
+
+    /** The texts between the separators. A pattern takes ten times as long. */
+    static List<String> split(String manifest) {
+        var texts = new ArrayList<String>();
+        int done = 0;
+        for (int at = manifest.indexOf("---"); at >= 0; at = manifest.indexOf("---", at + 3)) {
+            if (at == 0 || manifest.charAt(at - 1) == '\n') {
+                texts.add(manifest.substring(done, at));
+                done = at + 3;
+            }
+        }
+        return Lists.with(texts, manifest.substring(done));
     }
 
     /** The objects of the chart's folder {@code crds}. Helm does not record those of subcharts. */
@@ -251,14 +271,11 @@ final class Revision {
     }
 
     Stream<JsonNode> definitionDocuments() {
-        return definitionTexts().flatMap(text -> YamlTrees.ifReadable(text).stream());
+        return definitionTexts().flatMap(this::parsed);
     }
 
     private Stream<String> definitionTexts() {
-        return Lists.stream(release().at("/chart/files"))
-                .filter(file -> file.path("name").asText().matches("crds/.*\\.(ya?ml|json)"))
-                .map(file ->
-                        new String(Base64.getDecoder().decode(file.path("data").asText("")), StandardCharsets.UTF_8));
+        return Lists.stream(release().at("/chart/files")).map(JsonNode::asText);
     }
 
     Stream<JsonNode> hooks() {
@@ -284,7 +301,7 @@ final class Revision {
     /** Names the first document whose objects are unknown, and so are missing from all that this revision tells. */
     Optional<String> unreadable() {
         return unreadable(
-                Stream.of(texts(), definitionTexts(), blockingHookTexts()).flatMap(some -> some),
+                Stream.of(texts(), definitionTexts(), blockingHookTexts()).flatMap(some -> some).filter(text -> parsed(text).findAny().isEmpty()),
                 "the release " + name());
     }
 
@@ -308,7 +325,7 @@ final class Revision {
         if (spared.equals(texts().toList())) {
             return Optional.empty();
         }
-        var changed = release().deepCopy().put("manifest", String.join("---", spared));
+        var changed = unpacked().put("manifest", String.join("---", spared));
         var patch = JSON.createObjectNode();
         patch.putObject("data").put("release", packed(changed));
         return Optional.of(sparing(Content.of(Secret.of(patch.toString())), fleet));
@@ -351,19 +368,31 @@ final class Revision {
         return text;
     }
 
+    /** The record without the chart's templates and defaults. Its manifest is a list of texts, and its files are the texts in {@code crds}. */
     private ObjectNode release() {
         if (release == null) {
-            try {
-                var base64 = Base64.getDecoder();
-                var packed =
-                        base64.decode(base64.decode(secret.at("/data/release").asText()));
-                release = JSON.readValue(new GZIPInputStream(new ByteArrayInputStream(packed)), ObjectNode.class);
-            } catch (IOException | IllegalArgumentException e) { // its message may quote values
-                throw new KhaException("the Secret " + ObjectConditions.name(secret)
-                        + " is not a record of Helm's that kha can read: delete that Secret");
-            }
+            var read = unpacked();
+            var chart = read.withObject("/chart").retain("metadata", "files");
+            var files = Lists.stream(chart.path("files"))
+                    .filter(file -> file.path("name").asText().matches("crds/.*\\.(ya?ml|json)"))
+                    .map(file -> Base64.getDecoder().decode(file.path("data").asText("")))
+                    .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+            files.forEach(chart.putArray("files")::add);
+            split(read.path("manifest").asText()).forEach(read.putArray("manifest")::add);
+            release = read;
         }
         return release;
+    }
+
+    private ObjectNode unpacked() {
+        try {
+            var base64 = Base64.getDecoder();
+            var packed = base64.decode(base64.decode(secret.at("/data/release").asText()));
+            return JSON.readValue(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16), ObjectNode.class);
+        } catch (IOException | IllegalArgumentException e) { // its message may quote values
+            throw new KhaException("the Secret " + ObjectConditions.name(secret)
+                    + " is not a record of Helm's that kha can read: delete that Secret");
+        }
     }
 
     private static String packed(JsonNode release) {
