@@ -2,6 +2,7 @@ package io.kha.k8s;
 
 import io.kha.Cni;
 import io.kha.KhaException;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.application.Api;
 import io.kha.k8s.internal.application.ControllerRoll;
 import io.kha.k8s.internal.application.Deployed;
@@ -12,7 +13,6 @@ import io.kha.k8s.internal.application.Workload;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.cluster.NodesPart;
 import io.kha.k8s.internal.cluster.NodesReady;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.Kinds;
 import io.kha.k8s.internal.objects.ObjectOps;

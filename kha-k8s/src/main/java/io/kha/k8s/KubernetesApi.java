@@ -45,7 +45,7 @@ public final class KubernetesApi implements ClusterApi {
     /** Through tunnels of the hosts. This is what core finds when no other is passed. */
     public KubernetesApi() {
         this(null, Deadlines.DEFAULT);
-        Yamls.write(Yamls.read("{a: [1]}")); // a program may have another Gson or SnakeYAML, which shows here
+        Yamls.write(Yamls.read("{a: [1]}")); // a program may have another Jackson or SnakeYAML, which shows here
     }
 
     KubernetesApi(@Nullable ApiClient callers, Deadlines deadlines) {

@@ -1,7 +1,7 @@
 package io.kha.k8s;
 
 import com.google.gson.Gson;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,6 +3,7 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -10,7 +11,7 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Programs;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.step.Source;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
@@ -135,10 +136,10 @@ public final class BringUp {
                 var list = ((Read.Api) read).path();
                 for (var item :
                         Doc.parse(((ApiAnswer) answer).body()).at("items").items()) {
-                    var metadata = item.at("metadata").json().getAsJsonObject();
+                    var metadata = item.at("metadata").edit();
                     if (metadata.has("managedFields")) { // a simulated time tells only how many requests came before
-                        metadata.getAsJsonArray("managedFields")
-                                .forEach(it -> it.getAsJsonObject().remove("time"));
+                        metadata.path("managedFields")
+                                .forEach(it -> ((ObjectNode) it).remove("time"));
                     }
                     if (list.equals(PODS)) {
                         metadata.remove("resourceVersion");

@@ -17,7 +17,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Secret;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -21,7 +21,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Secret;
 import io.kha.fixtures.SlowAfterFirstCase;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import java.io.ByteArrayInputStream;
@@ -123,10 +123,10 @@ class ChartsTest extends WithSnapshots {
         var packed = Base64.getDecoder().decode(Base64.getDecoder().decode(stored));
         var json = new GZIPInputStream(new ByteArrayInputStream(packed)).readAllBytes();
         var release = Doc.parse(new String(json, StandardCharsets.UTF_8));
-        release.json().getAsJsonObject().addProperty("manifest", release.text("manifest") + text);
+        release.edit().put("manifest", release.text("manifest") + text);
         var changed = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(changed)) {
-            out.write(release.json().toString().getBytes(StandardCharsets.UTF_8));
+            out.write(release.node().toString().getBytes(StandardCharsets.UTF_8));
         }
         var encoded = Base64.getEncoder().encodeToString(Base64.getEncoder().encode(changed.toByteArray()));
         fleet.ask("PATCH", RECORD + 1, "application/merge-patch+json", "{data: {release: '" + encoded + "'}}");

@@ -15,7 +15,7 @@ import io.kha.Loss;
 import io.kha.Programs;
 import io.kha.Report;
 import io.kha.fixtures.SlowAfterFirstCase;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;

@@ -11,7 +11,8 @@ import io.kha.Dns;
 import io.kha.Endpoint;
 import io.kha.Kha;
 import io.kha.Programs;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
+import io.kha.k8s.internal.json.Yamls;
 import io.kha.testing.SimulatedFleet;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -105,7 +106,7 @@ class DnsTest {
 
         Converged.to(kha, with(plain, Dns.defaults().replicas(3)));
         assertEquals(own, corefile());
-        assertEquals(Doc.parse("{limits: {memory: '170Mi'}, requests: {cpu: '250m', memory: '70Mi'}}"), resources());
+        assertEquals(Yamls.read("{limits: {memory: '170Mi'}, requests: {cpu: '250m', memory: '70Mi'}}"), resources());
         Converged.to(kha, plain);
         assertEquals(2, get(DNS).number("spec", "replicas"));
         assertFalse(fleet.ask("GET", MAPS + "kha-dns", "", "").found());

@@ -15,7 +15,7 @@ import io.kha.Manifests;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.ServiceProxy;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.testing.Executed;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;

@@ -23,7 +23,7 @@ import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.fixtures.SlowAfterFirstCase;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;

@@ -17,7 +17,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;

@@ -2,13 +2,13 @@ package io.kha.k8s.internal.application;
 
 import io.kha.KhaException;
 import io.kha.Version;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.client.Change;
 import io.kha.k8s.internal.client.Deadlines;
 import io.kha.k8s.internal.client.Direct;
 import io.kha.k8s.internal.client.Request;
 import io.kha.k8s.internal.client.RetriedRequests;
 import io.kha.k8s.internal.client.Wait;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Kinds;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Op;

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.application;
 
 import io.kha.KhaException;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.transport.Content;
@@ -53,7 +53,7 @@ public record ControllerRoll(Api api, Workload controller, Function<String, KhaE
                 "metadata",
                 Map.of("annotations", Map.of(UPDATE, update)),
                 "spec",
-                rolled.patch().at("spec", "template", "spec").json());
+                rolled.patch().at("spec", "template", "spec").node());
         var before = interrupted || had.equals(image) ? now.text("metadata", "annotations", BEFORE) : had;
         patch(
                 Map.of(REPLICAS, String.valueOf(replicas), BEFORE, before),

@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.application;
 
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.json.Warnings;
 import java.util.Comparator;
 import java.util.List;

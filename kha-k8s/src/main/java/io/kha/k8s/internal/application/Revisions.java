@@ -1,9 +1,8 @@
 package io.kha.k8s.internal.application;
 
-import com.google.gson.JsonObject;
 import io.kha.KhaException;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -29,13 +28,10 @@ public final class Revisions {
                 .max(Comparator.comparing(Revisions::revision))
                 .orElseThrow(() -> new KhaException(deployment
                         + " has no earlier version: only one was rolled out, or its" + " revisionHistoryLimit is 0"));
-        var next = now.json().getAsJsonObject().deepCopy();
-        var template = before.at("spec", "template").json().deepCopy();
-        if (new Doc(template).at("metadata", "labels").json() instanceof JsonObject labels) {
-            labels.remove(HASH);
-        }
-        next.getAsJsonObject("spec").add("template", template);
-        next.getAsJsonObject("metadata").remove("resourceVersion"); // the status changes all the time
+        var next = now.copy();
+        next.edit("spec").set("template", before.at("spec", "template").copy().node());
+        next.edit("spec", "template", "metadata", "labels").remove(HASH);
+        next.edit("metadata").remove("resourceVersion"); // the status changes all the time
         return ObjectOps.replace("roll " + deployment + " back", deployment.path(), Content.of(next.toString()));
     }
 

@@ -1,13 +1,13 @@
 package io.kha.k8s.internal.application;
 
-import com.google.gson.JsonObject;
 import io.kha.KhaException;
 import io.kha.Version;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A Deployment's change to another image.
@@ -18,18 +18,19 @@ import java.util.Map;
 public record Rolled(Doc patch, List<String> notes) {
 
     public static Rolled to(String image, Doc deployment, Version version) {
-        var next = new Doc(deployment.json().deepCopy());
+        var next = deployment.copy();
         var container = container(image, deployment);
-        containers(next).stream().filter(c -> c.text("name").equals(container)).forEach(c -> ((JsonObject) c.json())
-                .addProperty("image", image));
+        containers(next).stream().filter(c -> c.text("name").equals(container)).forEach(c -> c.edit()
+                .put("image", image));
         var complete = ZeroDowntime.of(next, version);
         var changed = new ArrayList<Map<String, Object>>();
         var notes = new ArrayList<>(complete.notes());
         for (var c : containers(complete.deployment())) {
             var fields = new HashMap<String, Object>(Map.of("name", c.text("name"), "image", c.text("image")));
             if (!containers(next).contains(c)) {
-                fields.put("readinessProbe", c.at("readinessProbe").json());
-                fields.put("lifecycle", c.at("lifecycle").json());
+                Stream.of("readinessProbe", "lifecycle")
+                        .filter(c::has)
+                        .forEach(key -> fields.put(key, c.at(key).node()));
                 notes.add(deployment.name() + ": the pods that are replaced now have no such settings, so requests may"
                         + " fail during this one rollout");
             }

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.application;
 
 import io.kha.KhaException;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.application;
 
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.json.Pods;
 import java.util.List;
 import java.util.Map;

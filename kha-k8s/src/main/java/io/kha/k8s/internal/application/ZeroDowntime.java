@@ -1,10 +1,9 @@
 package io.kha.k8s.internal.application;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Version;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,40 +20,40 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
     private static final long GRACE = 30; // Kubernetes' own default
 
     static ZeroDowntime of(Doc given, Version version) {
-        var deployment = given.json().getAsJsonObject().deepCopy();
-        var spec = deployment.getAsJsonObject("spec");
+        var deployment = given.copy();
+        var spec = deployment.at("spec");
         var notes = new ArrayList<String>();
         if (!given.text("kind").equals(Workload.CONTROLLER)) {
             strategy(spec, notes);
         }
-        var pod = new Doc(spec).at("template", "spec");
+        var pod = spec.at("template", "spec");
         var grace = pod.text("terminationGracePeriodSeconds").isEmpty()
                 ? GRACE
                 : pod.number("terminationGracePeriodSeconds");
         for (var container : pod.at("containers").items()) {
-            if (container.json() instanceof JsonObject fields) {
-                readiness(container, fields, notes);
-                preStop(container, fields, version, grace, notes);
+            if (container.node().isObject()) {
+                readiness(container, notes);
+                preStop(container, version, grace, notes);
             }
         }
         return new ZeroDowntime(
-                new Doc(deployment),
+                deployment,
                 notes.stream().map(note -> given.name() + ": " + note).toList());
     }
 
-    private static void strategy(JsonObject spec, List<String> notes) {
-        if (!new Doc(spec).has("strategy")) {
-            spec.add(
+    private static void strategy(Doc spec, List<String> notes) {
+        if (!spec.has("strategy")) {
+            spec.edit().set(
                     "strategy",
                     json(Map.of(
                             "type", "RollingUpdate", "rollingUpdate", Map.of("maxSurge", "25%", "maxUnavailable", 0))));
             notes.add("strategy set: a pod goes when another one is ready (maxUnavailable 0)");
-        } else if (new Doc(spec).text("strategy", "type").equals("Recreate")) {
+        } else if (spec.text("strategy", "type").equals("Recreate")) {
             notes.add("the strategy Recreate stops all pods before new ones start, so requests fail during a rollout");
         }
     }
 
-    private static void readiness(Doc container, JsonObject fields, List<String> notes) {
+    private static void readiness(Doc container, List<String> notes) {
         if (container.has("readinessProbe")) {
             return;
         }
@@ -65,7 +64,7 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
                             + " counts as ready before it answers: add a readinessProbe");
             return;
         }
-        fields.add(
+        container.edit().set(
                 "readinessProbe",
                 json(Map.of("tcpSocket", Map.of("port", Integer.parseInt(port)), "periodSeconds", 2)));
         notes.add(
@@ -81,7 +80,7 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
                 .orElse("");
     }
 
-    private static void preStop(Doc container, JsonObject fields, Version version, long grace, List<String> notes) {
+    private static void preStop(Doc container, Version version, long grace, List<String> notes) {
         if (port(container).isEmpty() || !container.at("lifecycle", "preStop").equals(Doc.NOTHING)) {
             return;
         }
@@ -91,20 +90,17 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
                             + " a pod ends: use more than " + SECONDS);
             return;
         }
-        if (!container.has("lifecycle")) {
-            fields.add("lifecycle", new JsonObject());
-        }
         var hook = new ApiRelease(version).hasSleepHook();
         var slept = hook
                 ? Map.of("sleep", Map.of("seconds", SECONDS))
                 : Map.of("exec", Map.of("command", List.of("sleep", String.valueOf(SECONDS))));
-        fields.getAsJsonObject("lifecycle").add("preStop", json(slept));
+        container.edit("lifecycle").set("preStop", json(slept));
         notes.add("preStop set: the container " + container.text("name") + " answers for " + SECONDS
                 + " more seconds when its pod ends"
                 + (hook ? "" : " (the image needs the program sleep)"));
     }
 
-    private static JsonElement json(Object tree) {
-        return Doc.of(tree).json();
+    private static JsonNode json(Object tree) {
+        return Doc.of(tree).node();
     }
 }

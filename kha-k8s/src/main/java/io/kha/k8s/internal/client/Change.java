@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.client;
 
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.client;
 
 import io.kha.Secret;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.json.Yamls;
 import io.kha.transport.TransportException;
 import java.io.ByteArrayInputStream;

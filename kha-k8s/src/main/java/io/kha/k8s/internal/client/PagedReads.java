@@ -1,7 +1,8 @@
 package io.kha.k8s.internal.client;
 
-import com.google.gson.JsonArray;
-import io.kha.k8s.internal.json.Doc;
+import static io.kha.internal.util.JsonTrees.JSON;
+
+import io.kha.internal.objects.Doc;
 import io.kha.transport.ApiAnswer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -16,21 +17,21 @@ final class PagedReads {
             return reach.ask(Request.get(path));
         }
         var paged = path + (path.contains("?") ? "&" : "?") + "limit=500";
-        var items = new JsonArray();
+        var items = JSON.createArrayNode();
         for (var next = paged; ; ) {
             var answer = reach.ask(Request.get(next));
             var page = Doc.parse(answer.body());
-            if (!answer.found() || !page.at("items").json().isJsonArray()) {
+            if (!answer.found() || !page.at("items").node().isArray()) {
                 return answer;
             }
             for (var pod : page.at("items").items()) {
-                pod.at("metadata").json().getAsJsonObject().remove("managedFields"); // half of a pod's text
-                items.add(pod.json());
+                pod.at("metadata").edit().remove("managedFields"); // half of a pod's text
+                items.add(pod.node());
             }
             var token = page.text("metadata", "continue");
             if (token.isEmpty()) {
-                page.json().getAsJsonObject().add("items", items);
-                return new ApiAnswer(answer.status(), page.json().toString());
+                page.edit().set("items", items);
+                return new ApiAnswer(answer.status(), page.toString());
             }
             next = paged + "&continue=" + URLEncoder.encode(token, StandardCharsets.UTF_8);
         }

@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.client;
 
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
 import io.kha.transport.Op;

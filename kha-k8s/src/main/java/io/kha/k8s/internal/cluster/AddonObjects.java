@@ -3,9 +3,9 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Addon;
 import io.kha.Cluster;
 import io.kha.KhaException;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.util.Lists;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.Kinds;
 import io.kha.k8s.internal.objects.ManifestText;
@@ -147,9 +147,9 @@ final class AddonObjects {
         if (namespace.equals("default") || !object.text("metadata", "namespace").isEmpty()) {
             return object;
         }
-        var copy = object.json().getAsJsonObject().deepCopy();
-        copy.getAsJsonObject("metadata").addProperty("namespace", namespace);
-        return new Doc(copy);
+        var copy = object.copy();
+        copy.edit("metadata").put("namespace", namespace);
+        return copy;
     }
 
     private List<Item> checked(

@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

@@ -3,7 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
-import io.kha.k8s.internal.json.UnexpectedAnswer;
+import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;

@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
-import io.kha.k8s.internal.json.UnexpectedAnswer;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;

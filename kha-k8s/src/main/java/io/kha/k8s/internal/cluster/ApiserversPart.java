@@ -2,7 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.nodes.NetworkAgents;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;

@@ -1,9 +1,9 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Loss;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.LiveObjects;
-import io.kha.k8s.internal.json.Doc;
-import io.kha.k8s.internal.json.UnexpectedAnswer;
+import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.k8s.internal.objects.ManagedFields;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;

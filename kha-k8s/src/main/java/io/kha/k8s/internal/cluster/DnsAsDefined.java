@@ -2,10 +2,10 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Dns;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;

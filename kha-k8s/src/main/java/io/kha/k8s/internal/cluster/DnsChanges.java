@@ -1,16 +1,13 @@
 package io.kha.k8s.internal.cluster;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.Problem;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.util.Corefile;
 import io.kha.internal.util.Quantities;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,8 +42,8 @@ final class DnsChanges {
 
     private final List<String> differences = new ArrayList<>();
     private final List<Problem> obstacles = new ArrayList<>();
-    private final JsonObject spec = new JsonObject();
-    private final JsonObject resources = new JsonObject();
+    private final Doc spec = Doc.parse("{}");
+    private final Doc resources = Doc.parse("{}");
     private final Doc deployment;
     private final Doc container;
     private final Corefile found;
@@ -124,7 +121,7 @@ final class DnsChanges {
     private void set(String name, String value) {
         if (name.equals(REPLICAS)) {
             if (differs(name, deployment.text("spec", REPLICAS), value)) {
-                spec.addProperty(REPLICAS, Integer.valueOf(value));
+                spec.edit().put(REPLICAS, Integer.parseInt(value));
             }
         } else if (isInCorefile(name)) {
             forward(name, name.equals(UPSTREAM) ? Corefile.ROOT : name.substring(ZONES.length()), value);
@@ -133,7 +130,7 @@ final class DnsChanges {
             var has = container.text("resources", parts[0], parts[1]);
             // The API writes 0.5 as 500m.
             if (!Quantities.amount(has).equals(Quantities.amount(value)) && differs(name, has, value)) {
-                child(resources, parts[0]).addProperty(parts[1], value.isEmpty() ? null : value);
+                resources.edit(parts[0]).put(parts[1], value.isEmpty() ? null : value);
             }
         }
     }
@@ -182,8 +179,8 @@ final class DnsChanges {
     }
 
     private String amount(String kind, String name) {
-        return resources.has(kind) && resources.getAsJsonObject(kind).has(name)
-                ? new Doc(resources).text(kind, name)
+        return resources.node().path(kind).has(name)
+                ? resources.text(kind, name)
                 : container.text("resources", kind, name);
     }
 
@@ -206,19 +203,12 @@ final class DnsChanges {
         if (corefile().isEmpty() && obstacles.isEmpty()) {
             differences.add("the pods have not been restarted with the Corefile");
         }
-        child(child(child(spec, "template"), "metadata"), "annotations")
-                .addProperty(STARTED_WITH, forwards.isEmpty() ? null : forwards + "-" + digest(before));
+        spec.edit("template", "metadata", "annotations")
+                .put(STARTED_WITH, forwards.isEmpty() ? null : forwards + "-" + digest(before));
     }
 
     private static String digest(String text) {
         return TextDigest.of(text).substring(0, 16);
-    }
-
-    private static JsonObject child(JsonObject parent, String key) {
-        if (!parent.has(key)) {
-            parent.add(key, new JsonObject());
-        }
-        return parent.getAsJsonObject(key);
     }
 
     private void obstacle(String where, String what, String remedy) {
@@ -246,20 +236,14 @@ final class DnsChanges {
 
     /** The strategic merge patch of the Deployment, if it changes. */
     Optional<String> patch() {
-        var patch = new JsonObject();
-        var all = spec.deepCopy();
-        patch.add("spec", all);
-        if (!resources.keySet().isEmpty()) {
-            var containers = new JsonArray();
-            var own = new JsonObject();
-            own.addProperty("name", CONTAINER);
-            own.add("resources", resources);
-            containers.add(own);
-            child(child(all, "template"), "spec").add("containers", containers);
+        var all = spec.copy();
+        if (!resources.node().isEmpty()) {
+            var own = all.edit("template", "spec").putArray("containers").addObject();
+            own.put("name", CONTAINER).set("resources", resources.node());
         }
         if (all.has("template")) { // without the label, dns/spread looks at the new pods anew
-            child(child(child(all, "template"), "metadata"), "labels").add(DnsSpread.LABEL, JsonNull.INSTANCE);
+            all.edit("template", "metadata", "labels").putNull(DnsSpread.LABEL);
         }
-        return all.keySet().isEmpty() ? Optional.empty() : Optional.of(patch.toString());
+        return all.node().isEmpty() ? Optional.empty() : Optional.of("{\"spec\":" + all + "}");
     }
 }

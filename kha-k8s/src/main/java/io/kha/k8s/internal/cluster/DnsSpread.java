@@ -1,10 +1,10 @@
 package io.kha.k8s.internal.cluster;
 
 import com.google.gson.Gson;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.Wait;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;

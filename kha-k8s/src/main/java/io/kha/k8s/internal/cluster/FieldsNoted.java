@@ -2,11 +2,11 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Secret;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.FieldMarks;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Cells;

@@ -1,10 +1,9 @@
 package io.kha.k8s.internal.cluster;
 
-import com.google.gson.JsonObject;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.TakenOver;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Kinds;
 import io.kha.k8s.internal.objects.ManagedFields;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -67,11 +66,9 @@ final class FoundObjects {
                             all.put(key(each.path()), encoded("{\"chart\":\"" + origin + "\"," + uid + "}"));
                             return;
                         }
-                        var copy = object.json().getAsJsonObject().deepCopy();
-                        copy.remove("status");
-                        copy.getAsJsonObject("metadata")
-                                .keySet()
-                                .removeAll(List.of("managedFields", "resourceVersion"));
+                        var copy = object.copy();
+                        copy.edit().remove("status");
+                        copy.edit("metadata").remove(List.of("managedFields", "resourceVersion"));
                         all.put(key(each.path()), encoded("{" + uid + "}"));
                         var text = encoded(copy.toString());
                         // The old content of a CRD or a claim would not fit the data that they have by then.
@@ -144,7 +141,7 @@ final class FoundObjects {
         var known = Lists.concat(fields, earlier.toList()).stream()
                 .filter(field -> ManagedFields.at(copy, field).has())
                 .toList();
-        var body = named(ManagedFields.part(copy, known).getAsJsonObject(), there);
+        var body = named(new Doc(ManagedFields.part(copy, known)), there);
         return Optional.of(ObjectOps.apply(
                 "give " + name + " its earlier values",
                 path,
@@ -155,16 +152,13 @@ final class FoundObjects {
     /** An apply without fields takes away all that only kha has set. */
     static Op leaving(Installed each, Doc there) {
         return ObjectOps.apply(
-                "take kha's fields out of " + each, each.path(), Content.of(named(new JsonObject(), there)));
+                "take kha's fields out of " + each, each.path(), Content.of(named(Doc.parse("{}"), there)));
     }
 
     /** With the uid, an apply does not make anew what has been deleted since. */
-    private static String named(JsonObject fields, Doc there) {
-        fields.addProperty("apiVersion", there.text("apiVersion"));
-        fields.addProperty("kind", there.text("kind"));
-        fields.asMap().putIfAbsent("metadata", new JsonObject());
-        fields.getAsJsonObject("metadata").addProperty("name", there.name());
-        fields.getAsJsonObject("metadata").addProperty("uid", there.text("metadata", "uid"));
+    private static String named(Doc fields, Doc there) {
+        fields.edit().put("apiVersion", there.text("apiVersion")).put("kind", there.kind());
+        fields.edit("metadata").put("name", there.name()).put("uid", there.text("metadata", "uid"));
         return fields.toString();
     }
 

@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
 import com.google.gson.Gson;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.util.TextDigest;
-import io.kha.k8s.internal.json.Doc;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Seen;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,12 +2,12 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Manifests;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

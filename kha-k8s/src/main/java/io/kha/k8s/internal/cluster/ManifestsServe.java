@@ -1,13 +1,13 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.Kinds;
 import io.kha.step.Decision;

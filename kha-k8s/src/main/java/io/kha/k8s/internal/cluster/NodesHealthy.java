@@ -2,10 +2,10 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.client.Wait;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.kha.k8s.internal.cluster;
 
-import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import io.kha.Loss;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.ChangedFields;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ManagedFields;
@@ -89,7 +89,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
         var applied = Doc.parse(there.text("metadata", "annotations", LAST_APPLIED));
         var staying = ManagedFields.of(there, ManagedFields::yields)
                 .filter(field -> !ObjectOps.isMarked(there) && !desired.isSecret())
-                .filter(field -> ManagedFields.at(applied, field).json().isJsonPrimitive()
+                .filter(field -> ManagedFields.at(applied, field).isScalar()
                         && !ManagedFields.at(wanted(), field).has())
                 .map(field -> ManagedFields.name(field, wanted()))
                 .distinct()
@@ -132,14 +132,14 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
             ops.add(ObjectOps.merge("empty kubectl's copy of " + desired.name(), desired.path(), patch));
         }
         // Earlier versions of kha sent stringData, whose keys no apply removes.
-        var keys = new JsonObject();
+        var keys = JSON.createObjectNode();
         dropped.stream()
                 .filter(field ->
                         field.size() == 2 && !ManagedFields.at(copy, field).has())
                 .filter(field -> desired.isSecret()
                         && ManagedFields.entries(there)
                                 .anyMatch(entry -> entry.has("fieldsV1", "f:stringData", field.get(1))))
-                .forEach(field -> keys.add(field.get(1).substring(2), JsonNull.INSTANCE));
+                .forEach(field -> keys.putNull(field.get(1).substring(2)));
         if (!keys.isEmpty()) {
             ops.add(ObjectOps.merge(
                     "remove keys of " + desired.name(), desired.path(), Content.of("{\"data\":" + keys + "}")));

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -3,7 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.ServedPorts;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;

@@ -1,10 +1,9 @@
 package io.kha.k8s.internal.cluster;
 
-import com.google.gson.JsonObject;
 import io.kha.Cluster;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
-import io.kha.k8s.internal.json.UnexpectedAnswer;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
@@ -69,15 +68,10 @@ final class Records {
         if (lines.isEmpty()) {
             return ObjectOps.delete(what, path(name));
         }
-        var map = new JsonObject();
-        map.addProperty("apiVersion", "v1");
-        map.addProperty("kind", "ConfigMap");
-        map.add(
-                "metadata",
-                Doc.parse("{\"labels\":{\"io.kha/record\":\"true\"}}").json());
-        map.getAsJsonObject("metadata").addProperty("name", PREFIX + name);
-        map.add("data", new JsonObject());
-        map.getAsJsonObject("data").addProperty("lines", String.join("\n", lines) + "\n");
+        var map = Doc.parse("{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\"}");
+        map.edit("metadata", "labels").put("io.kha/record", "true");
+        map.edit("metadata").put("name", PREFIX + name);
+        map.edit("data").put("lines", String.join("\n", lines) + "\n");
         return write(what, name, Content.of(map.toString()), exists, cluster);
     }
 

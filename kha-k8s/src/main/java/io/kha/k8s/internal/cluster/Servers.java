@@ -1,8 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
-import io.kha.k8s.internal.json.Doc;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.k8s.internal.json.Yamls;
 import java.util.List;
 
@@ -18,10 +16,10 @@ final class Servers {
 
     /** The same kubeconfig with another address. */
     static String at(String server, String kubeconfig) {
-        var copy = new Doc(Yamls.read(kubeconfig).json().deepCopy());
+        var copy = Yamls.read(kubeconfig);
         for (var entry : copy.at("clusters").items()) {
-            if (entry.at("cluster").json() instanceof JsonObject cluster) {
-                cluster.add("server", new JsonPrimitive(server));
+            if (entry.at("cluster").node() instanceof ObjectNode cluster) {
+                cluster.put("server", server);
             }
         }
         return Yamls.write(copy);

@@ -2,11 +2,11 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.client.Wait;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.json;
 
+import io.kha.internal.objects.Doc;
 import io.kha.step.Seen;
 import java.util.List;
 import java.util.Optional;

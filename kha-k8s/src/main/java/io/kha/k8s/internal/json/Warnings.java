@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.json;
 
+import io.kha.internal.objects.Doc;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

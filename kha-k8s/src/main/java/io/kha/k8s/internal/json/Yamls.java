@@ -1,15 +1,17 @@
 package io.kha.k8s.internal.json;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonPrimitive;
-import com.google.gson.JsonSerializer;
-import com.google.gson.ToNumberPolicy;
+import static io.kha.internal.util.JsonTrees.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.YamlDocuments;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -18,13 +20,6 @@ import org.yaml.snakeyaml.error.YAMLException;
 
 /** YAML texts as documents and back: plain data only, never types that a text names. */
 public final class Yamls {
-    private static final JsonSerializer<Number> DECIMAL = (number, type, context) -> decimal(number.doubleValue());
-    private static final Gson SENT = new GsonBuilder()
-            .serializeNulls()
-            .registerTypeAdapter(Double.class, DECIMAL)
-            .registerTypeAdapter(BigInteger.class, DECIMAL)
-            .create();
-
     private Yamls() {}
 
     /**
@@ -37,7 +32,7 @@ public final class Yamls {
         if (all.size() > 1) {
             throw new YAMLException("expected one document, but found " + all.size());
         }
-        return all.isEmpty() ? new Doc(JsonNull.INSTANCE) : all.get(0);
+        return all.isEmpty() ? Doc.NOTHING : all.get(0);
     }
 
     /**
@@ -51,14 +46,28 @@ public final class Yamls {
 
     /** A document of {@link YamlDocuments} as the JSON that kubectl sends. */
     public static Doc doc(Object document) {
-        return new Doc(SENT.toJsonTree(document));
+        return new Doc(tree(document));
+    }
+
+    private static JsonNode tree(@Nullable Object value) {
+        if (value instanceof Map<?, ?> fields) {
+            var map = JSON.createObjectNode();
+            fields.forEach((key, each) -> map.set(String.valueOf(key), tree(each)));
+            return map;
+        }
+        if (value instanceof List<?> items) {
+            return JSON.createArrayNode().addAll(items.stream().map(Yamls::tree).toList());
+        }
+        var sent = value instanceof Double || value instanceof BigInteger ? decimal(((Number) value).doubleValue()) : value;
+        // Parsed, a number has the node type that it has in the API's answers, so the two are equal.
+        return sent instanceof String text ? TextNode.valueOf(text) : JsonTrees.orMissing(String.valueOf(sent));
     }
 
     /** kubectl sends 2.0 as 2, which the API takes for a field of whole numbers. */
-    private static JsonPrimitive decimal(double value) {
+    private static Number decimal(double value) {
         return value == Math.rint(value) && Math.abs(value) < 1e21
-                ? new JsonPrimitive(BigDecimal.valueOf(value).toBigInteger())
-                : new JsonPrimitive(value);
+                ? BigDecimal.valueOf(value).toBigInteger()
+                : value;
     }
 
     /** A document in block style. */
@@ -66,9 +75,6 @@ public final class Yamls {
         var style = new DumperOptions();
         style.setDefaultFlowStyle(FlowStyle.BLOCK);
         style.setDefaultScalarStyle(ScalarStyle.PLAIN);
-        var gson = new GsonBuilder()
-                .setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE)
-                .create();
-        return new Yaml(style).dump(gson.fromJson(doc.json(), Object.class));
+        return new Yaml(style).dump(JSON.convertValue(doc.node(), Object.class));
     }
 }

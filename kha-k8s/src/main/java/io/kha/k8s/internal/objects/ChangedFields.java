@@ -1,9 +1,8 @@
 package io.kha.k8s.internal.objects;
 
-import com.google.gson.JsonObject;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.util.Quantities;
 import io.kha.internal.util.SecretRule;
-import io.kha.k8s.internal.json.Doc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -80,13 +79,13 @@ public final class ChangedFields {
         if (UNTOLD.contains(path) || !wanted.has() || wanted.equals(there)) {
             return Stream.empty();
         }
-        if (wanted.json() instanceof JsonObject fields) {
+        if (wanted.node().isObject()) {
             // The API replaces a selector as a whole, so managedFields does not tell of a key that it loses.
             if (path.matches(".*(elector|matchLabels)")
-                    && !fields.keySet().containsAll(there.texts().keySet())) {
+                    && !wanted.texts().keySet().containsAll(there.texts().keySet())) {
                 return Stream.of(path);
             }
-            return fields.keySet().stream()
+            return wanted.texts().keySet().stream()
                     .flatMap(key -> differing(
                             path.isEmpty() ? key : path + "." + key,
                             wanted.at(key),
@@ -96,7 +95,7 @@ public final class ChangedFields {
                                             .anyMatch(it -> SecretRule.variableLooksSecret(it.text("name"), value))
                                     : SecretRule.looksSecret(key, value)));
         }
-        if (wanted.json().isJsonArray()
+        if (wanted.node().isArray()
                 && wanted.items().size() == there.items().size()) {
             var items = wanted.items();
             var others = there.items();
@@ -116,9 +115,8 @@ public final class ChangedFields {
             return Stream.empty();
         }
         var values = (there.has() ? there.toString() : "unset") + " -> " + wanted;
-        if (!wanted.json().isJsonPrimitive()
-                || there.json().isJsonObject()
-                || there.json().isJsonArray()
+        if (!wanted.isScalar()
+                || there.node().isContainerNode()
                 || values.length() > 2 * LONGEST) {
             return Stream.of(path);
         }

@@ -1,13 +1,11 @@
 package io.kha.k8s.internal.objects;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.KhaException;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.util.List;
@@ -52,26 +50,20 @@ public record Desired(String name, String list, String path, String digest, Stri
     }
 
     /** An object without the nulls that mean nothing, such as {@code creationTimestamp: null}. They are no reason to apply it again. */
-    private static JsonObject compared(Doc object, Kinds kinds) {
+    private static Doc compared(Doc object, Kinds kinds) {
         var custom =
                 kinds.defined(object.text("apiVersion"), object.text("kind")).isPresent();
-        var copy = object.json().getAsJsonObject().deepCopy();
-        copy.asMap().values().removeIf(JsonElement::isJsonNull);
-        copy.asMap().forEach((key, value) -> {
-            if (custom ? key.equals("metadata") : !key.equals("data") && !key.equals("stringData")) {
-                removeNulls(value);
-            }
-        });
+        var copy = object.copy();
+        copy.edit().properties().removeIf(field -> field.getValue().isNull());
+        copy.texts().keySet().stream()
+                .filter(key -> custom ? key.equals("metadata") : !key.equals("data") && !key.equals("stringData"))
+                .forEach(key -> removeNulls(copy.at(key).node()));
         return copy;
     }
 
-    private static void removeNulls(JsonElement value) {
-        if (value instanceof JsonObject object) {
-            object.asMap().values().removeIf(JsonElement::isJsonNull);
-            object.asMap().values().forEach(Desired::removeNulls);
-        } else if (value.isJsonArray()) {
-            value.getAsJsonArray().forEach(Desired::removeNulls);
-        }
+    private static void removeNulls(JsonNode value) {
+        value.properties().removeIf(field -> field.getValue().isNull());
+        value.forEach(Desired::removeNulls);
     }
 
     /** An object that carries no digest: it is applied each time. */
@@ -87,21 +79,12 @@ public record Desired(String name, String list, String path, String digest, Stri
     }
 
     private static Doc annotated(Doc object, String digest) {
-        var copy = object.json().getAsJsonObject().deepCopy();
-        child(child(copy, "metadata"), "annotations").add(ObjectOps.DIGEST, new JsonPrimitive(digest));
+        var copy = object.copy();
+        copy.edit("metadata", "annotations").put(ObjectOps.DIGEST, digest);
         // No apply removes a key that came as stringData.
         boolean secret =
                 object.text("apiVersion").equals("v1") && object.text("kind").equals("Secret");
-        return secret ? Doc.parse(ObjectChanges.encoded(copy.toString())) : new Doc(copy);
-    }
-
-    private static JsonObject child(JsonObject parent, String key) {
-        if (!(parent.get(key) instanceof JsonObject child)) {
-            var made = new JsonObject();
-            parent.add(key, made);
-            return made;
-        }
-        return child;
+        return secret ? Doc.parse(ObjectChanges.encoded(copy.toString())) : copy;
     }
 
     /** The name without kind and namespace. */
@@ -129,7 +112,7 @@ public record Desired(String name, String list, String path, String digest, Stri
     }
 
     public ObjectChanges changes(Doc there) {
-        return ObjectChanges.of(path, body, there.toString());
+        return new ObjectChanges(path, Doc.parse(body).node(), there.node());
     }
 
     /** Its name among the things that a plan destroys. */
@@ -145,10 +128,10 @@ public record Desired(String name, String list, String path, String digest, Stri
     }
 
     private static Stream<String> differing(String name, Doc own, Doc there) {
-        if (own.json() instanceof JsonObject fields) {
-            return fields.keySet().stream().flatMap(key -> differing(key, own.at(key), there.at(key)));
+        if (own.node().isObject()) {
+            return own.texts().keySet().stream().flatMap(key -> differing(key, own.at(key), there.at(key)));
         }
-        if (own.json().isJsonArray() && own.items().size() <= there.items().size()) {
+        if (own.node().isArray() && own.items().size() <= there.items().size()) {
             return IntStream.range(0, own.items().size())
                     .boxed()
                     .flatMap(i ->

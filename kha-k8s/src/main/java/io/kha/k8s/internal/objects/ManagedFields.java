@@ -1,11 +1,11 @@
 package io.kha.k8s.internal.objects;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import static io.kha.internal.util.JsonTrees.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.util.Lists;
-import io.kha.k8s.internal.json.Doc;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -124,20 +124,20 @@ public final class ManagedFields {
     }
 
     /** These fields of a value, with the keys of the items that they are in. */
-    public static JsonElement part(Doc value, Collection<List<String>> fields) {
+    public static JsonNode part(Doc value, Collection<List<String>> fields) {
         if (fields.stream().anyMatch(List::isEmpty)) {
-            return value.json().deepCopy();
+            return value.node().deepCopy();
         }
         Map<String, List<List<String>>> below = fields.stream()
                 .collect(Collectors.groupingBy(
                         field -> field.get(0),
                         LinkedHashMap::new,
                         Collectors.mapping(field -> field.subList(1, field.size()), Collectors.toList())));
-        var map = new JsonObject();
-        var list = new JsonArray();
+        var map = JSON.createObjectNode();
+        var list = JSON.createArrayNode();
         below.forEach((key, rest) -> {
             if (key.startsWith("f:") && value.has(key.substring(2))) {
-                map.add(key.substring(2), part(value.at(key.substring(2)), rest));
+                map.set(key.substring(2), part(value.at(key.substring(2)), rest));
             }
         });
         var items = below.keySet().stream().collect(Collectors.toMap(key -> key, key -> at(value, List.of(key))));
@@ -149,6 +149,6 @@ public final class ManagedFields {
                         list.add(part(item, Lists.concat(keys.toList(), rest)));
                     }
                 }));
-        return value.json().isJsonArray() ? list : map;
+        return value.node().isArray() ? list : map;
     }
 }

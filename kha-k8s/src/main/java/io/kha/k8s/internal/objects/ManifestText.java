@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.objects;
 
 import io.kha.KhaException;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.util.ManifestObjects;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Yamls;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.kha.k8s.internal.objects;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import io.kha.k8s.internal.json.Doc;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.objects.Doc;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public record NodeAddresses(List<Desired> manifest, boolean v6, boolean always) 
     private static boolean flannel(Doc container) {
         var text = container.toString();
         if (!container.text("name").equals("kube-flannel")
-                || !(container.at("args").json() instanceof JsonArray arguments)
+                || !(container.at("args").node() instanceof ArrayNode arguments)
                 || !arguments.toString().contains("\"--kube-subnet-mgr")
                 || text.contains("-iface")
                 || text.contains("FLANNELD_IFACE")) {
@@ -84,12 +84,12 @@ public record NodeAddresses(List<Desired> manifest, boolean v6, boolean always) 
     /** The operator's own definition of the kind tells whether its version has the method. */
     private boolean operator(Doc installation) {
         var field = v6 ? "nodeAddressAutodetectionV6" : "nodeAddressAutodetectionV4";
-        if (!(installation.at("spec", "calicoNetwork").json() instanceof JsonObject network)
+        if (!(installation.at("spec", "calicoNetwork").node() instanceof ObjectNode network)
                 || network.has(field)
                 || !mentions(OPERATORS_METHOD)) {
             return false;
         }
-        network.add(
+        network.set(
                 field,
                 json(
                         always
@@ -99,18 +99,14 @@ public record NodeAddresses(List<Desired> manifest, boolean v6, boolean always) 
     }
 
     /** Gives a container the node's address in a variable, and returns its variables. */
-    private static JsonArray variables(Doc container) {
-        var all = container.at("env").json() instanceof JsonArray given ? given : new JsonArray();
-        var variable = new JsonObject();
-        variable.addProperty("name", VARIABLE);
-        variable.add("valueFrom", json(Map.of("fieldRef", Map.of("fieldPath", "status.hostIP"))));
-        all.add(variable);
-        container.json().getAsJsonObject().add("env", all);
+    private static ArrayNode variables(Doc container) {
+        var all = container.at("env").node() instanceof ArrayNode given ? given : container.edit().putArray("env");
+        all.add(json(Map.of("name", VARIABLE, "valueFrom", Map.of("fieldRef", Map.of("fieldPath", "status.hostIP")))));
         return all;
     }
 
     /** Sorted, so that every process writes the same text. */
-    private static JsonElement json(Map<String, ?> fields) {
-        return Doc.of(new TreeMap<>(fields)).json();
+    private static JsonNode json(Map<String, ?> fields) {
+        return Doc.of(new TreeMap<>(fields)).node();
     }
 }

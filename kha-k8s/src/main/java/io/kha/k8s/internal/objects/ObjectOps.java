@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.objects;
 
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;

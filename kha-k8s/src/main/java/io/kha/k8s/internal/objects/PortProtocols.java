@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.objects;
 
-import com.google.gson.JsonObject;
-import io.kha.k8s.internal.json.Doc;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.objects.Doc;
 import java.util.stream.Stream;
 
 /**
@@ -14,9 +14,9 @@ final class PortProtocols {
     /** Writes the protocol into the ports of a Service or of containers, if the object is of one of Kubernetes' own kinds. */
     static void name(Doc object) {
         for (var port : ports(object).toList()) {
-            if (port.json() instanceof JsonObject fields && !port.has("protocol")) {
+            if (port.node() instanceof ObjectNode fields && !port.has("protocol")) {
                 fields.remove("protocol"); // a null, whose place would change the object's digest
-                fields.addProperty("protocol", "TCP");
+                fields.put("protocol", "TCP");
             }
         }
     }

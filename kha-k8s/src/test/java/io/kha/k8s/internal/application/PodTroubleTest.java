@@ -2,9 +2,9 @@ package io.kha.k8s.internal.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.PlainServer;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Yamls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +18,7 @@ class PodTroubleTest {
     private static String said(String status, String event, String log) throws IOException {
         var pod = "{metadata: {name: web-1, namespace: shop}, spec: {nodeName: w1}, status: " + status + "}";
         var events = Doc.of(List.of(
-                Doc.of(java.util.Map.of("type", "Warning", "message", event)).json()));
+                Doc.of(java.util.Map.of("type", "Warning", "message", event)).node()));
         try (var server = new PlainServer(exchange -> {
             try (exchange) {
                 var path = exchange.getRequestURI().getPath();

@@ -2,8 +2,8 @@ package io.kha.k8s.internal.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.ApiDocs;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Op;

@@ -14,6 +14,7 @@ import io.kha.Finding;
 import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Secret;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.ApiServer;
@@ -31,7 +32,6 @@ import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.internal.application.Api;
 import io.kha.k8s.internal.application.Deployed;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Yamls;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -582,7 +582,7 @@ class KubernetesApiTest {
     private static String configMap(String name, String data) {
         return new Doc(Yamls.read("{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + "}, data: {" + data
                                 + "}}")
-                        .json())
+                        .node())
                 .toString();
     }
 

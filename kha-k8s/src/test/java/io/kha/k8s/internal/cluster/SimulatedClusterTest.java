@@ -10,7 +10,7 @@ import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import io.kha.testing.Failure;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Batch;

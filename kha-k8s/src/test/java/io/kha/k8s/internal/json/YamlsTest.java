@@ -7,6 +7,8 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import io.kha.Cni;
 import io.kha.KhaException;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.util.TextDigest;
 import io.kha.k8s.Application;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ManifestText;
@@ -45,7 +47,7 @@ class YamlsTest {
             {<<: [{p: 1, q: 1}, {p: 2}], q: 0}                   => {"p":1,"q":0}
             """)
     void valuesAreThoseOfKubectl(String yaml, String json) {
-        assertEquals(json, Yamls.read("v: " + yaml).at("v").json().toString());
+        assertEquals(json, Yamls.read("v: " + yaml).at("v").node().toString());
     }
 
     @Test
@@ -77,8 +79,8 @@ class YamlsTest {
                     .replace("/", "\\/");
 
             assertEquals(
-                    List.of(object, object),
-                    Yamls.readAll(json + "\n" + json).stream().map(Doc::json).toList(),
+                    List.of(object.toString(), object.toString()),
+                    Yamls.readAll(json + "\n" + json).stream().map(Doc::toString).toList(),
                     json);
         }
     }
@@ -135,6 +137,27 @@ class YamlsTest {
         assertEquals(plain.digest(), stamped.digest());
         assertNotEquals(plain.digest(), more.digest());
         assertTrue(more.body().contains("\"empty\":null"), more::body);
+    }
+
+    /** Running clusters have these digests. Another one would apply the object again, and overwrite changes by hand. */
+    @Test
+    void digestsAndBodiesAreThoseOfEarlierReleases() throws IOException {
+        var found = Desired.of(Files.readString(Path.of("src/test/resources/digests.yaml"))).stream()
+                .map(each -> "%s %s %.8s\n".formatted(each.name(), each.digest(), TextDigest.of(each.body())))
+                .collect(Collectors.joining());
+
+        assertEquals("""
+                CustomResourceDefinition things.example.org d9baf8973c7aac6cdfef971930bcd3fe123ee7ca12e8826ed3b7c84f0e2d36a5 34163a7b
+                ConfigMap escapes 883f0e4c45c456d5f29cfefd016e0bf994e27d722321134e3246c4c7243cf893 43bac985
+                Thing numbers b6adf66a71a734e7bdc7d6e14245b1203e29caf9e28a92b2335b017e1fc93813 88b24b33
+                Secret secret be24d819e6bebb297828e57a87607f7072ba00e1e6cc10d9c13ebf427b2797e9 b78593c7
+                Service ports d71045bff740a7a141bd2ab871382e289177a66c0eeb818270008f99583ee89f bce32561
+                """, found);
+    }
+
+    @Test
+    void aNumberOfAManifestEqualsThatOfAnAnswer() {
+        assertEquals(Doc.parse("[1,2,4294967296,0.00001]"), Yamls.read("[1, 2.0, 4294967296, 1e-5]"));
     }
 
     /** This took minutes while the time grew with the square of a word's length. */

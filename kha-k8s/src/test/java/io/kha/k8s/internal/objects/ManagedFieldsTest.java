@@ -2,7 +2,7 @@ package io.kha.k8s.internal.objects;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kha.k8s.internal.json.Doc;
+import io.kha.internal.objects.Doc;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package io.kha.k8s.internal.objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.Version;
+import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.client.ApiRelease;
-import io.kha.k8s.internal.json.Doc;
 import io.kha.k8s.internal.json.Yamls;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
@@ -41,7 +41,7 @@ class PortProtocolsTest {
     private static Doc sent(Desired desired, String release) {
         var op = desired.op(new ApiRelease(Version.parse(release)), () -> false);
         var body = Doc.parse(((Content.Text) op.content()).text());
-        body.at("metadata").json().getAsJsonObject().remove("annotations");
+        body.at("metadata").edit().remove("annotations");
         return body;
     }
 }

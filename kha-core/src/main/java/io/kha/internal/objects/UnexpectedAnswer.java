@@ -1,4 +1,4 @@
-package io.kha.k8s.internal.json;
+package io.kha.internal.objects;
 
 /** The API answered a read with something that is neither the object nor its absence. */
 public final class UnexpectedAnswer extends RuntimeException {

@@ -1,0 +1,181 @@
+package io.kha.internal.objects;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonpCharacterEscapes;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.util.Lists;
+import io.kha.step.Seen;
+import io.kha.transport.ApiAnswer;
+import io.kha.transport.Read;
+import java.io.UncheckedIOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A JSON document to look things up in: what is not there reads as empty, never as an error. */
+public record Doc(JsonNode node) {
+    public static final Doc NOTHING = new Doc(NullNode.getInstance());
+
+    /** Running clusters have digests of texts with these escapes. No buffer is recycled, so that no secret stays with a thread. */
+    private static final ObjectMapper TEXT = new ObjectMapper(new JsonFactoryBuilder()
+                    .characterEscapes(JsonpCharacterEscapes.instance())
+                    .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+                    .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxStringLength(Integer.MAX_VALUE)
+                            .build())
+                    .build())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    public Doc {
+        node = node.isMissingNode() ? NullNode.getInstance() : node;
+    }
+
+    /** The document of a text; {@link #NOTHING} when it is not JSON. */
+    public static Doc parse(String text) {
+        try {
+            return new Doc(TEXT.readTree(text));
+        } catch (JsonProcessingException e) {
+            return NOTHING;
+        }
+    }
+
+    /** The document of a node, or of maps, lists and plain values. */
+    public static Doc of(Object tree) {
+        return new Doc(tree instanceof JsonNode given ? given : TEXT.<JsonNode>valueToTree(tree));
+    }
+
+    /** An object of the API; empty when the API says that it is not there. */
+    public static Optional<Doc> object(Seen seen, String path) {
+        var answer = seen.api(path);
+        return answer.status() == 404 ? Optional.empty() : Optional.of(body(answer, path));
+    }
+
+    /** Asks for paths together. */
+    public static void ask(Seen seen, List<String> paths) {
+        LiveObjects.ask(paths.stream().map(Read.Api::new).toList(), seen);
+    }
+
+    /** The items of a list; none when the API does not have the list. */
+    public static List<Doc> list(Seen seen, String path) {
+        return object(seen, path).map(d -> d.at("items").items()).orElse(List.of());
+    }
+
+    /** A time of the API; the epoch when there is none. */
+    public static Instant instant(String text) {
+        try {
+            return text.isEmpty() ? Instant.EPOCH : Instant.parse(text);
+        } catch (DateTimeException e) {
+            return Instant.EPOCH;
+        }
+    }
+
+    private static Doc body(ApiAnswer answer, String path) {
+        var doc = parse(answer.body());
+        if (!answer.found()) {
+            throw new UnexpectedAnswer(path, answer.status(), doc.text("message"));
+        }
+        return doc;
+    }
+
+    /** The element under these keys. */
+    public Doc at(String... keys) {
+        var now = node;
+        for (var key : keys) {
+            now = now.path(key);
+        }
+        return new Doc(now);
+    }
+
+    /** A deep copy. Documents are shared, so only a copy may be edited. */
+    public Doc copy() {
+        return new Doc(node.deepCopy());
+    }
+
+    /** The map under these keys, for editing in place. It is created if there is none. */
+    public ObjectNode edit(String... keys) {
+        var now = (ObjectNode) node;
+        for (var key : keys) {
+            now = now.get(key) instanceof ObjectNode child ? child : now.putObject(key);
+        }
+        return now;
+    }
+
+    /** Whether there is a value under these keys, other than null. */
+    public boolean has(String... keys) {
+        return !at(keys).node.isNull();
+    }
+
+    /** Whether it is a string, a number or a boolean. */
+    public boolean isScalar() {
+        return has() && node.isValueNode();
+    }
+
+    /** The text under these keys, numbers and booleans too; empty when there is none. */
+    public String text(String... keys) {
+        return at(keys).node.asText("");
+    }
+
+    /** The number under these keys; 0 when there is none. */
+    public long number(String... keys) {
+        return at(keys).node.longValue();
+    }
+
+    /** The elements of an array; none when it is not one. */
+    public List<Doc> items() {
+        return node.isArray() ? Lists.stream(node).map(Doc::new).toList() : List.of();
+    }
+
+    /** The texts of an object by key, in its order. */
+    public Map<String, String> texts() {
+        var texts = new LinkedHashMap<String, String>();
+        node.properties().forEach(field -> texts.put(field.getKey(), field.getValue().asText("")));
+        return texts;
+    }
+
+    /** {@code metadata.name}. */
+    public String name() {
+        return text("metadata", "name");
+    }
+
+    public String kind() {
+        return text("kind");
+    }
+
+    public String namespace() {
+        return text("metadata", "namespace");
+    }
+
+    /** The condition of a type in {@code status.conditions}; {@link #NOTHING} when it has none. */
+    public Doc condition(String type) {
+        return at("status", "conditions").items().stream()
+                .filter(each -> each.text("type").equals(type))
+                .findFirst()
+                .orElse(NOTHING);
+    }
+
+    /** Whether the condition of a type is {@code True}. */
+    public boolean is(String type) {
+        return condition(type).text("status").equals("True");
+    }
+
+    @Override
+    public String toString() {
+        try {
+            return TEXT.writeValueAsString(node);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
