@@ -47,7 +47,7 @@ record LateReads(
         }
         busy.accept(node.host());
         var reads = new LinkedHashSet<>(
-                u.host().equals(Fleet.API) ? survey.allReads(Fleet.API, graph) : List.<Read<?>>of());
+                u.host().equals(Fleet.API) ? survey.refreshApi(node, graph) : List.<Read<?>>of());
         reads.addAll(u.reads());
         read(node, u.host(), reads, facts.now(), 0);
     }

@@ -18,6 +18,7 @@ import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +38,7 @@ final class Survey {
     private final Inventory inventory;
     private final List<Read<?>> identity;
     private final List<Read<?>> history;
+    private final Set<Graph.Node> refreshed = new HashSet<>();
 
     @Nullable
     private final ClusterApi api;
@@ -239,6 +241,21 @@ final class Survey {
                                 refused.stream().sorted().collect(Collectors.joining(", ")),
                                 "sshd does not allow forwarding, which kha needs to reach the Kubernetes API",
                                 "set `AllowTcpForwarding local` in sshd_config there, or use an API client that needs no forwarding"));
+    }
+
+    /**
+     * What to read again of the API when a step first lacks an answer: all that steps announce. What they have looked up besides may be all
+     * objects of all charts, so it is forgotten until one needs it.
+     */
+    Set<Read<?>> refreshApi(Graph.Node node, Graph graph) {
+        if (!refreshed.add(node)) {
+            return Set.of();
+        }
+        var announced = reads(Fleet.API, graph);
+        var others = new HashSet<>(facts.asked(Fleet.API));
+        others.removeAll(announced);
+        facts.forget(Fleet.API, others);
+        return announced;
     }
 
     /** Everything that was ever read from a host, to read it again. */

@@ -1,7 +1,7 @@
 package io.kha.internal.userfiles;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.util.YamlTrees;
+import io.kha.internal.util.LazySchemas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,7 +29,7 @@ public final class ManifestSecrets {
 
     /** Goes through the objects of a manifest, and those in its lists. */
     public static void eachObject(String manifest, Consumer<JsonNode> action) {
-        YamlTrees.ifReadable(manifest).forEach(document -> visit(document, action));
+        LazySchemas.yaml(manifest).forEach(document -> visit(document, action));
     }
 
     private static void visit(JsonNode object, Consumer<JsonNode> action) {

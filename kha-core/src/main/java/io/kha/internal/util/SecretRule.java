@@ -132,7 +132,7 @@ public final class SecretRule {
         }
         var kind = node.path("kind").asText();
         if (kind.equals("CustomResourceDefinition")) {
-            return node.deepCopy(); // its descriptions speak of passwords, and have none
+            return node; // its descriptions speak of passwords, and have none
         }
         var copy = JsonNodeFactory.instance.objectNode();
         for (var field : node.properties()) {

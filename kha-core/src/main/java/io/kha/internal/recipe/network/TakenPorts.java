@@ -12,9 +12,9 @@ import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.LazySchemas;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
-import io.kha.internal.util.YamlTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +114,7 @@ public final class TakenPorts {
                                 .anyMatch(planned -> planned.id().equals(step))
                 ? of(
                         where,
-                        YamlTrees.ifReadable(manifest).stream(),
+                        LazySchemas.yaml(manifest).stream(),
                         false,
                         plan.fleet().cluster())
                 : List.of();
