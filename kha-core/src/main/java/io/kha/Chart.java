@@ -126,7 +126,7 @@ public final class Chart extends Addon {
 
     /**
      * Sets the values, as maps, lists, strings, numbers and booleans; null removes a default of the chart. In strings, kha replaces {@code
-     * {podSubnet}}, {@code {endpointHost}} and {@code {endpointPort}}. Plans show these values; see {@link #secretValue}.
+     * {podSubnet}}, {@code {endpointHost}} and {@code {endpointPort}}. Plans hide strings and long numbers; see also {@link #secretValue}.
      * Replaces what an earlier call has set; {@link #mergeValues} keeps it.
      *
      * @throws IllegalArgumentException for a value of another type
@@ -158,7 +158,8 @@ public final class Chart extends Addon {
     /**
      * Adds a value that no plan, log or process list shows. The chart gets it as a string.
      *
-     * @param key the keys that lead to the value, such as {@code auth.password}; write a dot within a key as {@code \.}
+     * @param key the keys that lead to the value, such as {@code auth.password} or {@code users[0].key}; write a dot within a key as
+     *     {@code \.}. The values need each item of a list that it names, at least as an empty string
      */
     public Chart secretValue(String key, Secret value) {
         return with(v -> v.secretValues =

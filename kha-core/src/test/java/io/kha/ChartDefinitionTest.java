@@ -156,8 +156,26 @@ class ChartDefinitionTest {
     }
 
     @Test
+    void aSecretValueLeadsIntoAList_ifTheValuesHaveTheItem() throws IOException {
+        var secret = Secret.of("swordfish");
+        var chart = REMOTE.values("a: [{b: 1}, ['']]");
+        var given = chart.secretValue("a[0].c", secret).secretValue("a[1][0]", secret);
+        var full = PLAIN.with(c -> c.addons(HELM.install(List.of(given))));
+        assertEquals(
+                "{'a':[{'b':1,'c':'swordfish'},['swordfish']]}".replace('\'', '"'),
+                ChartValues.of(given, full).toString());
+        var file = Files.writeString(folder.resolve("password"), "swordfish");
+        assertEquals(full, Definition.parse(Definition.toYaml(full, where -> Map.of("file", file.toString()))));
+        for (var path : List.of("a[2]", "a[0]", "a[0].b", "a.c", "b[0]", "a[-1]", "a[0", "a[0]c", "[0]", "a.[0].c")) {
+            var wrong = HELM.install(List.of(chart.secretValue(path, secret)));
+            assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(wrong)), path);
+        }
+    }
+
+    @Test
     void aPasswordAmongTheValuesIsWarnedOf() {
-        var chart = REMOTE.values("{db: {rootPassword: swordfish, password: ''}, mountToken: true}");
+        var chart = REMOTE.values("{db: {rootPassword: swordfish, password: ''}, mountToken: true,"
+                + " certificatesSecret: database-tls, existingSecretKey: password}");
         var warnings = PLAIN.with(c -> c.addons(HELM.install(List.of(chart)))).warnings().stream()
                 .filter(warning -> warning.where().startsWith("addons"))
                 .map(Problem::what)
@@ -188,12 +206,12 @@ class ChartDefinitionTest {
             var chart = REMOTE.values(Map.of(text, List.of(text))).secretValue("key", Secret.of(text));
             assertEquals(
                     chart.values(),
-                    REMOTE.values(ChartValues.text(ChartValues.plain(chart, PLAIN)))
+                    REMOTE.values(ChartValues.json(ChartValues.plain(chart, PLAIN)))
                             .values(),
                     text);
             assertEquals(
-                    Map.of("key", text),
-                    REMOTE.values(ChartValues.json(ChartValues.secret(chart, PLAIN)))
+                    Map.of(text, List.of(text), "key", text),
+                    REMOTE.values(ChartValues.json(ChartValues.of(chart, PLAIN)))
                             .values(),
                     text);
         }

@@ -171,7 +171,7 @@ class ChartsTest extends WithSnapshots {
                 .secretValue("token", Secret.of(PASSWORD)));
         says("the chart shop: values change", kha.verify(changed).findings());
         var plan = Converged.to(kha, changed);
-        says("db.login: (hidden) -> \"none\", replicas: 2 -> 3, token: (not set) -> (hidden)", plan.diff());
+        says("db.login: (hidden) -> (hidden);  replicas: 2 -> 3;  token: (not set) -> (hidden)", plan.steps());
         showsNoSecret(plan);
 
         plan = Converged.to(kha, cluster);
@@ -435,12 +435,12 @@ class ChartsTest extends WithSnapshots {
         says("invalid value", events);
         var plan = Converged.to(kha, first);
         showsNoSecret(plan);
-        says("\"port\" : 1", plan.diff());
+        says("db.port: 1", plan.diff());
 
         var changed = with(shop.values(values.formatted("other-" + PASSWORD)));
         plan = kha.plan(changed);
         showsNoSecret(plan);
-        says("db.password: (hidden) -> (hidden), env: (hidden) -> (hidden), users: (hidden) -> (hidden)", plan.diff());
+        says("db.password: (hidden) -> (hidden);  env[0].value: (hidden) -> (hidden);  users[0].apiKey: (hidden)", plan.steps());
     }
 
     @Tag("slow")

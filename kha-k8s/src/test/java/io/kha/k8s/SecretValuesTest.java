@@ -1,15 +1,29 @@
 package io.kha.k8s;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addons;
 import io.kha.Chart;
+import io.kha.Cluster;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.Secret;
+import io.kha.testing.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Secrets among a chart's plain values. */
 class SecretValuesTest extends WithSnapshots {
@@ -27,15 +41,75 @@ class SecretValuesTest extends WithSnapshots {
 
         var plan = kha.plan(changed);
         says("\"tls.key\" seems to be a secret", plan.problems());
-        says("\"teal\"", plan.diff());
+        says("colour: (not set) -> (hidden)", plan.diff());
         says("values change: colour, cookieSecret, tls.key", kha.verify(changed).findings());
-        var shown = new StringBuilder(plan.diff() + plan.toJson());
-        kha.diagnose(changed, folder.resolve("diagnosis.zip"));
+        assertFalse((plan.diff() + plan.toJson() + diagnosis(changed)).contains("Zq7v"));
+    }
+
+    private String diagnosis(Cluster of) throws IOException {
+        var shown = new StringBuilder();
+        kha.diagnose(of, folder.resolve("diagnosis.zip"));
         try (var zip = new ZipInputStream(Files.newInputStream(folder.resolve("diagnosis.zip")))) {
             while (zip.getNextEntry() != null) {
                 shown.append(new String(zip.readAllBytes(), UTF_8));
             }
         }
-        assertFalse(shown.toString().contains("Zq7v"));
+        return shown.toString();
+    }
+
+    private Cluster marked(boolean inline, int replicas, String mark) throws IOException {
+        var shop = Files.createDirectories(folder.resolve("shop/templates")).getParent();
+        Files.writeString(shop.resolve("Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}");
+        Files.writeString(
+                shop.resolve("templates/all.yaml"),
+                "{apiVersion: v1, kind: Secret, metadata: {name: all}, stringData: {a: '{{ .Values.hook }}'}}");
+        var text = """
+                replicas: %d
+                hook: https://chat.example.org/Zq7v-%2$s
+                routes: [{to: Zq7v%2$s}]
+                pin: 739104628
+                ini: "[ldap]\\nbind = Zq7v-nested-%2$s\\n"
+                """.formatted(replicas, mark);
+        var bare = Chart.of("shop", shop).secretValue("routes[0].key", Secret.of("Zq7v-declared"));
+        var chart = inline ? bare.values(text) : bare.values(Files.writeString(folder.resolve("values.yaml"), text));
+        var helm = Files.writeString(folder.resolve("helm"), "#!/bin/sh\n");
+        return cluster.with(c -> c.addons(Addons.of(chart).helm(helm)));
+    }
+
+    private Plan applied(Cluster wanted, List<Object> shown) {
+        var plan = kha.plan(wanted);
+        shown.addAll(List.of(plan.summary(), plan.diff(), plan.toJson()));
+        kha.apply(Plan.read(wanted, plan.toJson()), shown::add).orThrow();
+        assertTrue(kha.plan(wanted).isUpToDate());
+        return plan;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noValueIsShownWhateverItsKey_andASavedPlanIsBoundToThem(boolean inline) throws IOException {
+        build("units");
+        var shown = new ArrayList<Object>();
+        var first = marked(inline, 2, "a");
+        var encoded = Base64.getEncoder().encodeToString("bind Zq7v-nested-a;".getBytes(UTF_8));
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("helm upgrade"),
+                Fault.exit(1, "bad Zq7va, Zq7v-nested-a, 739104628, " + encoded + " {\"data\":{\"a\":\"Zq7v-old\"}}"));
+        shown.add(kha.apply(kha.plan(first), shown::add));
+        says("bad ******, ******, ******, ", shown);
+        says("\n      replicas: 2;\n      routes[0].key: (hidden)", applied(first, shown).diff());
+
+        var approved = kha.plan(marked(inline, 2, "b")).toJson();
+        for (var other : List.of("a", "c")) {
+            shown.add(assertInstanceOf(Outcome.Failed.class, kha.apply(Plan.read(marked(inline, 2, other), approved))));
+        }
+        assertTrue(kha.plan(first).isUpToDate());
+
+        var second = marked(inline, 3, "b");
+        shown.add(diagnosis(second));
+        says("replicas: 2 -> 3;\n      routes[0].to: (hidden) -> (hidden)", applied(second, shown).diff());
+        applied(cluster, shown);
+        kha.history(cluster).forEach(revision -> shown.add(revision.definition() + revision.needs()));
+        var marks = Pattern.compile("Zq7v|739104628|" + encoded.substring(8, 20));
+        assertEquals(List.of(), shown.toString().lines().filter(marks.asPredicate()).toList());
     }
 }

@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.download.Network;
+import io.kha.internal.engine.Redactor;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.render.RepositoryFiles;
 import io.kha.internal.userfiles.GivenManifest;
@@ -71,7 +72,7 @@ record LocalHelm(LocalProgram helm) {
                 "--skip-tests",
                 "--values=" + values));
         if (!said.ok()) {
-            throw new KhaException(said.text());
+            throw new KhaException(Redactor.of(cluster).output(said.text()));
         }
         var objects = GivenManifest.of("kind: List\n---\n" + said.text()); // a chart may give no object
         if (!objects.trouble().isEmpty()) {

@@ -1,13 +1,14 @@
 package io.kha.internal.checks;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -32,14 +33,17 @@ final class ChartCheck {
                     Shown.plain(chart.trouble()),
                     "give the values as one mapping in YAML, in UTF-8");
         }
-        for (var key : ChartValues.exposed(chart)) {
+        JsonNode values = JSON.valueToTree(chart.values());
+        var exposed = ChartValues.lookingSecret(values);
+        exposed.values().removeIf(JsonNode::isArray); // names of variables mislead too often
+        for (var key : exposed.keySet()) {
             findings.warning(
                     where + ".values",
                     Shown.quoted(key) + " seems to be a secret, and whoever has the definition can read it",
                     "move it to secretValue");
         }
         AddonCheck.timeout(where, chart.timeout(), findings);
-        chart.secretValues().keySet().forEach(path -> secret(where + ".secretValue", path, chart, findings));
+        chart.secretValues().keySet().forEach(path -> secret(where + ".secretValue", path, chart, values, findings));
     }
 
     private static void access(String where, Chart chart, Findings findings) {
@@ -107,7 +111,7 @@ final class ChartCheck {
         }
     }
 
-    private static void secret(String where, String path, Chart chart, Findings findings) {
+    private static void secret(String where, String path, Chart chart, JsonNode values, Findings findings) {
         var keys = ChartValues.keys(path);
         findings.text(where, path);
         if (Objects.requireNonNull(chart.secretValues().get(path)).revealText().isBlank()) {
@@ -116,22 +120,27 @@ final class ChartCheck {
                     "the secret for " + Shown.quoted(path) + " is empty",
                     "check where it comes from; if an empty text is meant, give it among the values");
         }
-        if (keys.contains("") || path.contains("[")) {
-            findings.error(
-                    where,
-                    Shown.quoted(path) + " is not a path of keys",
-                    "write keys with dots between them, such as auth.password; an item of a list cannot be a secret value");
-        } else if (isTaken(keys, chart.values())
-                || chart.secretValues().keySet().stream().anyMatch(other -> other.startsWith(path + "."))) {
+        var value = values;
+        boolean taken = chart.secretValues().keySet().stream().anyMatch(other -> other.startsWith(path + "."));
+        for (var key : keys) {
+            boolean item = key.startsWith("[");
+            taken |= !item && !value.isObject() && isSet(value);
+            value = ChartValues.child(value, key);
+            if (key.isEmpty() || (item && value.isMissingNode())) {
+                findings.error(
+                        where,
+                        Shown.quoted(path) + (item ? " names an item that the values lack" : " is not a path of keys"),
+                        "write a path such as auth.password or users[0].key; the values need each such item, at least as ''");
+                return;
+            }
+        }
+        if (taken || isSet(value)) {
             findings.error(
                     where, Shown.quoted(path) + " would replace another value of the chart", "remove one of the two");
         }
     }
 
-    private static boolean isTaken(List<String> keys, Map<?, ?> values) {
-        var value = values.get(keys.get(0));
-        return (keys.size() > 1 && value instanceof Map<?, ?> beneath)
-                ? isTaken(keys.subList(1, keys.size()), beneath)
-                : (value != null && !value.equals(""));
+    private static boolean isSet(JsonNode value) {
+        return value.isContainerNode() || !value.asText("").isEmpty();
     }
 }

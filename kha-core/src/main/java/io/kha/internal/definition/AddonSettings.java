@@ -204,14 +204,14 @@ final class AddonSettings {
                 .optional(
                         "values",
                         "{replicaCount: 2}",
-                        "The chart's values: a mapping, a file on the machine that runs kha, a list of files of which later ones win, or the text of a file. Plans show them.",
+                        "The chart's values: a mapping, a file on the machine that runs kha, a list of files of which later ones win, or the text of a file. Plans show their keys, booleans and numbers of up to three digits.",
                         new ValuesCodec(),
                         ValuesCodec::of,
                         ValuesCodec::with)
                 .key(
                         "secretValue",
                         "{auth.password: {file: password}}",
-                        "Values that no plan or log shows, by the keys that lead to them, with dots between the keys.",
+                        "Values that are kept out of the definition, by their paths, such as auth.password or users[0].key.",
                         new MapCodec<>(SECRET, key -> key + ": {file: password}"),
                         Chart::secretValues,
                         AddonSettings::withSecrets)

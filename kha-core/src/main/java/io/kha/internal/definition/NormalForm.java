@@ -1,5 +1,7 @@
 package io.kha.internal.definition;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  * A definition as a cluster's history has it. Equal definitions have equal forms, whatever their layout and logins, and wherever their folder is.
  *
  * @param yaml the settings that differ from their defaults. Paths and references are as the document had them, and {@link #WITHHELD}
- *     stands for each plain value that looks secret
+ *     stands for each plain value that looks secret, and for each hidden value of a chart
  * @param contents digests of what the definition takes from files that are not secret: {@code addons.NAME} for a chart or manifests,
  *     {@code addons.NAME.values}, {@code system.files.PATH}, {@code kubeadm.files.PROGRAM.NAME}, {@code network.manifest}, {@code
  *     cloudProvider.controller}, {@code maintenance.job.PATH} for a gate, and other settings by their names.
@@ -46,20 +48,31 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     /** The form of a cluster whose charts are in this inventory. */
     public static NormalForm of(Cluster cluster, Inventory inventory) {
         var sources = (Sources) SOURCES.get(cluster);
-        var writer = new Writer(sources, contents(cluster, inventory, sources, text -> text), new TreeMap<>(), true);
-        return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs);
+        var writer = new Writer(sources, contents(cluster, inventory, sources, false), new TreeMap<>(), true);
+        return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs).withoutValues();
+    }
+
+    /** Withholds the hidden values of charts. It works on the text, so that a form which an earlier release recorded becomes equal. */
+    public NormalForm withoutValues() {
+        var lacking = new TreeMap<>(needs);
+        return new NormalForm(ValuesCodec.withheldIn(yaml, lacking), contents, lacking);
+    }
+
+    /** The same for any definition as YAML. */
+    public static String withoutValues(String yaml) {
+        return ValuesCodec.withheldIn(yaml, new TreeMap<>());
     }
 
     /**
      * A digest of the settings, with the texts of manifests, values and files. It is the same for a program's cluster and a document's, in
-     * any folder. It leaves out logins, secrets, and what only a plan reads: local charts, programs and images.
+     * any folder. It leaves out logins, secrets, hidden values of charts, and what only a plan reads: local charts, programs and images.
      */
     public static String digest(Cluster cluster) {
         var writer = new Writer(Sources.NONE, new TreeMap<>(), new TreeMap<>(), false);
         var contents = new ArrayList<String>();
-        contents(cluster, Inventory.EMPTY, Sources.NONE, NormalForm::withoutSecrets)
+        contents(cluster, Inventory.EMPTY, Sources.NONE, true)
                 .forEach((key, digest) -> contents.add(key.startsWith(JOB) ? digest : key + digest));
-        return Content.of(writer.yaml(named(cluster)) + new TreeSet<>(contents)).sha256();
+        return Content.of(withoutValues(writer.yaml(named(cluster))) + new TreeSet<>(contents)).sha256();
     }
 
     /** Or a saved plan would let its readers try passwords. */
@@ -82,16 +95,16 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         return new Writer(sources, new TreeMap<>(), new TreeMap<>(), true).yaml(draft);
     }
 
-    private static Map<String, String> contents(
-            Cluster cluster, Inventory inventory, Sources sources, UnaryOperator<String> counted) {
-        UnaryOperator<String> ofText = text -> digest(Content.of(counted.apply(text)));
+    private static Map<String, String> contents(Cluster cluster, Inventory inventory, Sources sources, boolean masked) {
+        UnaryOperator<String> ofText = text -> digest(Content.of(masked ? withoutSecrets(text) : text));
         var all = new TreeMap<String, String>();
         for (var chart : Charts.of(cluster)) {
             Optional.ofNullable(inventory.programs().get(Charts.ARCHIVE + chart.name()))
                     .filter(archive -> chart.path().isPresent())
                     .ifPresent(archive -> all.put("addons." + chart.name(), digest(archive)));
             if (!chart.values().isEmpty() || !chart.valuesSource().isEmpty()) {
-                all.put("addons." + chart.name() + ".values", ofText.apply(ChartValues.json(chart.values())));
+                Object values = masked ? ChartValues.masked(JSON.valueToTree(chart.values()), WITHHELD) : chart.values();
+                all.put("addons." + chart.name() + ".values", ofText.apply(ChartValues.json(values)));
             }
         }
         for (var manifests : AllAddons.manifests(cluster)) {

@@ -2,11 +2,13 @@ package io.kha.internal.definition;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.util.SecretRule;
+import io.kha.internal.util.YamlTrees;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -82,11 +84,43 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
             return values;
         }
         var text = ChartValues.json(masked).replace(SecretRule.MASK, NormalForm.WITHHELD) + "\n";
-        try {
-            Map<String, Object> mapping = JSON.readerForMapOf(Object.class).readValue(text);
-            return new Values(mapping, values.files(), values.text().map(plain -> text));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("kha has just written this JSON", e);
+        return new Values(mapping(YamlTrees.read(text).get(0)), values.files(), values.text().map(plain -> text));
+    }
+
+    private static Map<String, Object> mapping(JsonNode tree) {
+        return JSON.convertValue(tree, new TypeReference<Map<String, Object>>() {});
+    }
+
+    /** A written definition without the hidden values of its charts. Adds their settings to the needs. */
+    static String withheldIn(String yaml, Map<String, String> needs) {
+        for (var document : yaml.contains("values:") ? YamlTrees.ifReadable(yaml) : List.<JsonNode>of()) {
+            JsonNode before = document.deepCopy();
+            List.of("addons", "network", "cloudProvider").forEach(key -> withhold(key, document.path(key), needs));
+            if (!document.equals(before)) {
+                return DocumentWriter.yaml(mapping(document));
+            }
+        }
+        return yaml;
+    }
+
+    private static void withhold(String where, JsonNode node, Map<String, String> needs) {
+        for (int i = 0; node.isArray() && i < node.size(); i++) {
+            withhold(where + "[" + i + "]", node.get(i), needs);
+        }
+        for (var field : node.properties()) {
+            var place = Value.beneath(where, field.getKey());
+            var value = field.getValue();
+            if (!field.getKey().equals("values") || where.endsWith(".secretValue")) {
+                withhold(place, value, needs);
+            } else if (value.isObject() || value.asText().contains("\n")) {
+                var tree = YamlTrees.ifReadable(value.asText()).stream().findFirst().orElse(value);
+                var masked = ChartValues.masked(tree, NormalForm.WITHHELD);
+                if (!masked.equals(tree)) {
+                    field.setValue(tree.equals(value) ? masked : TextNode.valueOf(ChartValues.json(masked) + "\n"));
+                    needs.keySet().removeIf(key -> key.startsWith(place + "."));
+                    needs.put(place, "the values that `helm get values` shows, in place of " + NormalForm.WITHHELD);
+                }
+            }
         }
     }
 

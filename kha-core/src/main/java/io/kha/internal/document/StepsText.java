@@ -1,6 +1,7 @@
 package io.kha.internal.document;
 
 import io.kha.PlannedStep;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class StepsText {
                 .append("  on ")
                 .append(String.join(", ", group.hosts()));
         text.append("\n  wanted: ").append(step.title());
-        text.append(step.open() ? "; " : "; found: ").append(step.reason());
+        text.append(step.open() ? "; " : "; found: ").append(step.reason().replace(Shown.BREAK, ";\n      "));
         text.append(step.open() ? "  (known after apply: at most this)\n" : "\n");
         step.diff().forEach(line -> text.append("    ").append(line).append('\n'));
     }

@@ -70,7 +70,7 @@ final class FirstFailure {
     /** Notes that an operation has failed. */
     void operation(Graph.Node node, Op op, OpResult result, Cause cause) {
         var own = result.err().isBlank() ? result.out() : result.err();
-        var said = cause.after(clean(own));
+        var said = cause.after(redactor.output(own));
         var fenced = result.exit() == OpResult.FENCED;
         var remedy = fenced
                 ? "wait until the run that has taken over this host has ended, then plan again"

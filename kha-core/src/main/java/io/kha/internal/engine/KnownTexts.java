@@ -35,7 +35,10 @@ final class KnownTexts {
      */
     BitSet in(String text) {
         var found = new BitSet();
-        words.values().forEach(word -> word.matcher(text).results().forEach(it -> found.set(it.start(), it.end())));
+        words.entrySet().stream()
+                .filter(word -> text.contains(word.getKey())) // much faster than the pattern
+                .flatMap(word -> word.getValue().matcher(text).results())
+                .forEach(it -> found.set(it.start(), it.end()));
         for (int at = 0; !byStart.isEmpty() && at + SHORTEST <= text.length(); at++) {
             var piece = text.substring(at, at + SHORTEST);
             for (var known : byStart.getOrDefault(piece, Set.of())) {

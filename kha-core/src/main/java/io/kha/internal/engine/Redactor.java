@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Downloads;
 import io.kha.ExistingEtcd;
@@ -29,6 +30,7 @@ import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -57,6 +59,14 @@ public final class Redactor {
             "(?m)(?i:pass(?:word|wd|phrase)?|pwd|secret|token)(?: is)?[\\\\\"' =:]{1,8}(%1$s)(?![\\w/-]|\\.\\w)"
                     + "|(?:^|[=:])[\"' ]{0,8}(%1$s)[\"']?\\.?$";
 
+    /** A value within a config file or a flag. */
+    private static final Pattern SETTING = Pattern.compile("[=:][ \"']*+([^\\s\"',;&]{8,}+)");
+
+    /** Helm and the API quote refused patches, which also have former and generated values. */
+    private static final List<Pattern> DATA = List.of(Pattern.compile("\"(?:data|stringData)\\\\*\":\\{([^}]*+)"));
+
+    private static final Pattern SYSTEM_PATH = Pattern.compile("/(dev|etc|opt|proc|run|sys|usr|var)(/[\\w./-]*)?");
+
     /** Names that the definition gives away anyway. */
     private final Set<String> names = new HashSet<>();
 
@@ -69,18 +79,26 @@ public final class Redactor {
     @Nullable
     private Cluster unread;
 
+    /** Knows the hidden values of charts. Most are names, which kha's own sentences need, so only {@link #output} asks it. */
+    @Nullable
+    private Redactor values;
+
+    private List<Chart> charts = List.of();
+
     Redactor() {}
 
     /** Returns a redactor that knows the passwords and keys of a definition. */
     public static Redactor of(Cluster cluster) {
         var redactor = new Redactor();
         redactor.unread = cluster;
+        redactor.charts = Charts.of(cluster);
         return redactor;
     }
 
     private void learn(Cluster cluster) {
         names.add(cluster.name());
-        cluster.hosts().forEach(host -> names.add(host.name()));
+        cluster.hosts().forEach(host -> names.addAll(List.of(host.name(), host.address())));
+        names.addAll(List.of(cluster.endpoint().address(), "" + cluster.endpoint().port(), "true", "false"));
         Stream.of(cluster.system().proxy(), cluster.downloads().flatMap(Downloads::proxy))
                 .flatMap(Optional::stream)
                 .forEach(proxy -> proxy.password()
@@ -106,11 +124,11 @@ public final class Redactor {
                     }
                 });
         cluster.etcd().existing().flatMap(ExistingEtcd::credentials).ifPresent(given -> learn(given.key()));
-        Charts.of(cluster).forEach(chart -> chart.secretValues().values().forEach(it -> password(it.revealText())));
-        Charts.of(cluster).forEach(chart -> chart.login()
+        charts.forEach(chart -> chart.secretValues().values().forEach(it -> password(it.revealText())));
+        charts.forEach(chart -> chart.login()
                 .ifPresent(it -> login(it.user(), it.password().revealText())));
         // Only their keys suggest that these are secret, so short ones do not count.
-        Charts.of(cluster).forEach(chart -> ChartValues.passwords(chart).forEach(it -> learn(Secret.of(it))));
+        charts.forEach(chart -> ChartValues.passwords(chart).forEach(it -> learn(Secret.of(it))));
         Stream.of(Kubeadm.Component.values())
                 .flatMap(program -> cluster.kubeadm().extraArgs(program).entrySet().stream())
                 .flatMap(flag -> SecretRule.inTree(flag.getKey(), TextNode.valueOf(flag.getValue())).stream())
@@ -232,8 +250,41 @@ public final class Redactor {
         return Shown.lines(masked(CONTROL.matcher(text).replaceAll("")));
     }
 
+    /** The same for what a program has said, which may quote any value of a chart. */
+    public String output(String text) {
+        var plain = CONTROL.matcher(text).replaceAll("");
+        var secret = secrets(plain);
+        if (!charts.isEmpty()) {
+            secret.or(chartValues().secrets(plain));
+        }
+        secret.or(SecretRule.places(plain, DATA));
+        return Shown.lines(SecretRule.masked(plain, secret));
+    }
+
+    private Redactor chartValues() {
+        if (values == null) {
+            var all = new Redactor();
+            charts.forEach(chart -> all.names.addAll(List.of(chart.name(), chart.namespace())));
+            all.names.addAll(names);
+            charts.stream()
+                    .flatMap(ChartValues::hidden)
+                    .flatMap(text -> Stream.concat(Stream.of(text), SETTING.matcher(text).results().map(it -> it.group(1))))
+                    .filter(text -> !all.isOrdinary(text) && !SYSTEM_PATH.matcher(text).matches())
+                    .forEach(text -> {
+                        all.password(text);
+                        all.value(text);
+                    });
+            values = all;
+        }
+        return values;
+    }
+
     /** Returns the text without secrets, for callers that escape its control characters. */
     public String masked(String text) {
+        return SecretRule.masked(text, secrets(text));
+    }
+
+    private BitSet secrets(String text) {
         if (unread != null) {
             learn(unread);
             unread = null;
@@ -247,7 +298,7 @@ public final class Redactor {
             int end = Math.max(it.end(1), it.end(2));
             secret.set(end - word.length(), end);
         }));
-        return SecretRule.masked(text, secret);
+        return secret;
     }
 
     Problem clean(Problem it) {

@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
@@ -11,41 +12,55 @@ import io.kha.Endpoint;
 import io.kha.internal.util.SecretRule;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The values that Helm gets for a chart. */
+/**
+ * The values that Helm gets for a chart. A template can put any of them into a Secret, and a plan cannot render templates, so all are
+ * hidden but those that are too small to be a secret.
+ */
 public final class ChartValues {
     private static final Pattern NOT_YAML = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
+    private static final Pattern BETWEEN_KEYS = Pattern.compile("(?<!\\\\)(\\.|(?=\\[))");
+    private static final Pattern INDEX = Pattern.compile("\\[(0|[1-9][0-9]{0,8})]");
+
+    /** A key and a value that only name a Secret, or a key of one. */
+    private static final Pattern REFERENCE = Pattern.compile(
+            "(?i:.*(existing\\w*|(ca|cert|certificate|config|credential|env|envFrom|ssl)s?Secret))=[a-z0-9._-]+");
+
+    /** A number with more digits may be a PIN. */
+    private static final int DIGITS = 3;
 
     private ChartValues() {}
 
-    /** The keys of a path with dots between them. */
+    /** The keys and indexes of a path such as {@code users[0].name}. */
     public static List<String> keys(String path) {
-        return Stream.of(path.split("(?<!\\\\)\\.", -1))
-                .map(key -> key.replace("\\.", "."))
+        return Stream.of(BETWEEN_KEYS.split(path, -1))
+                .map(key -> key.replace("\\.", ".").replace("\\[", "["))
                 .toList();
+    }
+
+    /** The index that one of the {@link #keys} stands for; -1 if it is none. */
+    private static int index(String key) {
+        return INDEX.matcher(key).matches() ? Integer.parseInt(key, 1, key.length() - 1, 10) : -1;
+    }
+
+    public static JsonNode child(JsonNode parent, String key) {
+        return parent.isArray() ? parent.path(index(key)) : parent.path(key);
     }
 
     /** All values of a chart, with the cluster's addresses in their places. */
     public static ObjectNode of(Chart chart, Cluster cluster) {
-        return withSecret(given(chart, cluster), chart);
+        var values = plain(chart, cluster);
+        chart.secretValues().forEach((path, secret) -> put(values, path, TextNode.valueOf(secret.revealText())));
+        return values;
     }
 
-    /** The values that a plan may show. */
+    /** The same without those that are declared secret. */
     public static ObjectNode plain(Chart chart, Cluster cluster) {
-        return part(given(chart, cluster), false);
-    }
-
-    /** The secret values, and those that {@linkplain SecretRule seem to be}. */
-    public static ObjectNode secret(Chart chart, Cluster cluster) {
-        return withSecret(part(given(chart, cluster), true), chart);
-    }
-
-    private static ObjectNode given(Chart chart, Cluster cluster) {
         var values = given(chart, cluster.endpoint(), cluster.network().podSubnet());
         NetworkChart.named(cluster.network(), chart)
                 .ifPresent(project -> NetworkValues.addTo(values, project, cluster));
@@ -54,88 +69,101 @@ public final class ChartValues {
 
     /** Only the user's plain values, with these addresses in their places. */
     public static ObjectNode given(Chart chart, Endpoint endpoint, String podSubnet) {
-        return (ObjectNode) placed(JSON.valueToTree(chart.values()), text -> EndpointPlaced.in(text, endpoint)
-                .replace("{podSubnet}", podSubnet));
+        UnaryOperator<String> placed = text -> EndpointPlaced.in(text, endpoint).replace("{podSubnet}", podSubnet);
+        return (ObjectNode) replace(
+                JSON.valueToTree(chart.values()),
+                value -> value.isTextual() ? TextNode.valueOf(placed.apply(value.asText())) : value);
     }
 
     /** The value at a path of {@link #keys}; a missing node if there is none. */
     public static JsonNode at(JsonNode values, String path) {
         var value = values;
         for (var key : keys(path)) {
-            value = value.path(key);
+            value = child(value, key);
         }
         return value;
     }
 
     static void put(ObjectNode values, String path, JsonNode value) {
         var keys = keys(path);
-        var parent = values;
-        for (var key : keys.subList(0, keys.size() - 1)) {
-            parent = parent.get(key) instanceof ObjectNode child ? child : parent.putObject(key);
+        JsonNode parent = values;
+        for (int i = 0; i < keys.size() - 1; i++) {
+            var child = child(parent, keys.get(i));
+            boolean fits = child.isObject() || (child.isArray() && index(keys.get(i + 1)) >= 0);
+            parent = fits ? child : set(parent, keys.get(i), JSON.createObjectNode());
         }
-        parent.set(keys.get(keys.size() - 1), value);
+        set(parent, keys.get(keys.size() - 1), value);
     }
 
-    private static ObjectNode part(JsonNode values, boolean secret) {
-        return part(values, SecretRule.maskedTree(values), secret);
-    }
-
-    /** Helm merges mappings and replaces lists, so a list is in one of the parts as a whole. */
-    private static ObjectNode part(JsonNode values, JsonNode masked, boolean secret) {
-        var part = JSON.createObjectNode();
-        for (var field : values.properties()) {
-            var value = field.getValue();
-            var shown = masked.path(field.getKey());
-            if (value.isObject() && !value.equals(shown)) {
-                part.set(field.getKey(), part(value, shown, secret));
-            } else if (value.equals(shown) != secret) {
-                part.set(field.getKey(), value);
-            }
+    private static JsonNode set(JsonNode parent, String key, JsonNode value) {
+        if (parent instanceof ArrayNode list) {
+            list.set(index(key), value);
+        } else {
+            ((ObjectNode) parent).set(key, value);
         }
-        return part;
+        return value;
     }
 
-    private static ObjectNode withSecret(ObjectNode values, Chart chart) {
-        chart.secretValues().forEach((path, secret) -> put(values, path, TextNode.valueOf(secret.revealText())));
-        return values;
-    }
-
-    private static JsonNode placed(JsonNode value, UnaryOperator<String> addresses) {
-        if (value instanceof ObjectNode mapping) {
-            mapping.properties().forEach(field -> field.setValue(placed(field.getValue(), addresses)));
-        } else if (value.isArray()) {
+    private static JsonNode replace(JsonNode value, UnaryOperator<JsonNode> scalar) {
+        if (value.isArray()) {
             var list = JSON.createArrayNode();
-            value.forEach(item -> list.add(placed(item, addresses)));
+            value.forEach(item -> list.add(replace(item, scalar)));
             return list;
         }
-        return value.isTextual() ? TextNode.valueOf(addresses.apply(value.asText())) : value;
+        value.properties().forEach(field -> field.setValue(replace(field.getValue(), scalar)));
+        return value.isObject() ? value : scalar.apply(value);
+    }
+
+    /** A copy with the mask in place of each value that may not be shown. */
+    public static JsonNode masked(JsonNode values, String mask) {
+        return replace(SecretRule.maskedTree(values), value -> isHidden(value) ? TextNode.valueOf(mask) : value);
+    }
+
+    private static boolean isHidden(JsonNode value) {
+        return (value.isTextual() || value.isNumber()) && value.asText().length() > (value.isNumber() ? DIGITS : 0);
+    }
+
+    /** The texts of the user's plain values that are long enough to be recognized in a message. */
+    public static Stream<String> hidden(Chart chart) {
+        return scalars(JSON.valueToTree(chart.values())).values().stream()
+                .filter(ChartValues::isHidden)
+                .map(JsonNode::asText)
+                .filter(text -> text.length() > DIGITS);
     }
 
     /** The values that are no mappings, or empty ones, by the paths of their keys. */
     public static Map<String, JsonNode> leaves(JsonNode values) {
-        var leaves = new TreeMap<String, JsonNode>();
-        for (var field : values.properties()) {
-            var key = field.getKey().replace(".", "\\.");
-            if (field.getValue().isObject() && !field.getValue().isEmpty()) {
-                leaves(field.getValue()).forEach((beneath, value) -> leaves.put(key + "." + beneath, value));
-            } else {
-                leaves.put(key, field.getValue());
-            }
+        return collect("", values, JsonNode::isObject, new TreeMap<>());
+    }
+
+    /** The same with the items of lists. */
+    public static Map<String, JsonNode> scalars(JsonNode values) {
+        return collect("", values, JsonNode::isContainerNode, new TreeMap<>());
+    }
+
+    private static Map<String, JsonNode> collect(
+            String path, JsonNode value, Predicate<JsonNode> opened, Map<String, JsonNode> all) {
+        if (!path.isEmpty() && (value.isEmpty() || !opened.test(value))) {
+            all.put(path.substring(1), value);
+            return all;
         }
-        return leaves;
+        for (int i = 0; value.isArray() && i < value.size(); i++) {
+            collect(path + "[" + i + "]", value.get(i), opened, all);
+        }
+        for (var field : value.properties()) {
+            collect(path + "." + field.getKey().replace(".", "\\.").replace("[", "\\["), field.getValue(), opened, all);
+        }
+        return all;
     }
 
-    /** The keys of the values that seem to be passwords or tokens, and could be secret values. No item of a list can. */
-    public static List<String> exposed(Chart chart) {
-        return leaves(part(JSON.valueToTree(chart.values()), true)).entrySet().stream()
-                .filter(leaf -> !leaf.getValue().isArray())
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    /** The keys of the {@link #leaves} that {@linkplain SecretRule look secret}. */
-    public static Set<String> secretKeys(JsonNode values) {
-        return leaves(part(values, true)).keySet();
+    /** The {@link #leaves} that {@linkplain SecretRule look secret}. This decides warnings and losses, not what is shown. */
+    public static Map<String, JsonNode> lookingSecret(JsonNode values) {
+        var masked = leaves(SecretRule.maskedTree(values));
+        var found = leaves(values);
+        found.entrySet()
+                .removeIf(it -> it.getValue().equals(masked.get(it.getKey()))
+                        || REFERENCE.matcher(it.getKey() + "=" + it.getValue().asText()).matches());
+        return found;
     }
 
     /** The texts among a chart's plain values that seem to be passwords or tokens. */
@@ -143,19 +171,9 @@ public final class ChartValues {
         return SecretRule.inTree("", JSON.valueToTree(chart.values()));
     }
 
-    /** Values as one line of JSON. */
+    /** Values as one line of JSON. Parsers of YAML refuse some characters that JSON has as they are, and fold others. */
     public static String json(Object values) {
-        return forYaml(JSON.valueToTree(values).toString());
-    }
-
-    /** Values as JSON with a line for each, as a plan shows them. */
-    public static String text(JsonNode values) {
-        return forYaml(values.toPrettyString().replace("\r\n", "\n")) + "\n";
-    }
-
-    /** Parsers of YAML refuse some characters that JSON has as they are, and fold others. */
-    private static String forYaml(String json) {
-        return NOT_YAML.matcher(json)
+        return NOT_YAML.matcher(JSON.valueToTree(values).toString())
                 .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
     }
 }

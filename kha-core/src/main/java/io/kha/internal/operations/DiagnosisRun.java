@@ -11,6 +11,7 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Plan;
+import io.kha.internal.definition.NormalForm;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.userfiles.ManifestSecrets;
 import io.kha.step.Check;
@@ -84,7 +85,7 @@ public record DiagnosisRun(
         try {
             var definition = Definition.toYaml(writable(), setting -> Map.of("file", setting));
             filter.learn(definition);
-            documents.put("definition.yaml", filter.settings(definition));
+            documents.put("definition.yaml", filter.settings(NormalForm.withoutValues(definition)));
         } catch (KhaException e) {
             missing.add("the definition is left out: " + e.getMessage());
         }

@@ -50,7 +50,7 @@ final class SecretFilter {
 
     /** Returns any text without its secrets. */
     String text(String text) {
-        var clean = SecretRule.maskedLog(redactor.clean(text));
+        var clean = SecretRule.maskedLog(redactor.output(text));
         return SecretRule.masked(clean, SecretRule.places(clean, FORMS));
     }
 }

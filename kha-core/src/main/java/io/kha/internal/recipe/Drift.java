@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.UnitState;
@@ -72,7 +73,7 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
         }
         return (changes(step) && !step.open())
                         || plan.steps().stream().noneMatch(other -> changes(other) && !other.open())
-                ? Optional.of(step.reason() + " (" + step.id() + ")")
+                ? Optional.of(step.reason().replaceFirst(Shown.BREAK + ".*", "; and more") + " (" + step.id() + ")")
                 : Optional.empty();
     }
 

@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 
 /** Prepares values for messages: in quotes, with control characters escaped, and long ones cut. */
 public final class Shown {
+    /** Separates the parts of a step's reason that get a line each in a diff. The reason itself is one line. */
+    public static final String BREAK = ";  ";
+
     private static final int LIMIT = 200;
 
     private static final Pattern PASSWORD = Pattern.compile("((?<![^\\s/=])[^\\s/=:@]+:)(?!//)\\S+(?=@(?!sha256:))");

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Definition;
+import io.kha.DefinitionFiles;
 import io.kha.InvalidClusterException;
 import io.kha.step.Inventory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,10 +65,24 @@ class NormalFormTest {
                 Edits.between(form, withJob("later", "b")).toString());
     }
 
+    @Test
+    void aFormThatWasRecordedWithItsValuesIsTheSame_andOtherSettingsStayAsTheyAre() throws IOException {
+        var file = Files.writeString(
+                folder.resolve("cluster.yaml"),
+                BASE + "system: {files: {/etc/a: {text: \"a\\n\", mode: '0640'}, /etc/b: {text: 'y'}, /etc/c: {text: '1e3'}}}\n"
+                        + CHART + "{to: Zq7vX2mK, replicas: 2, share: 0.5}}]}");
+        var form = NormalForm.of(Definition.read(file), Inventory.EMPTY);
+        var whole = DefinitionFiles.of(file).toYaml();
+        assertEquals(whole, form.yaml().replace(NormalForm.WITHHELD, "Zq7vX2mK"));
+        assertEquals(form, new NormalForm(whole, form.contents(), Map.of()).withoutValues());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 CHART + "{db: {password: Zq7vX2mK}}}]}",
+                CHART + "{routes: [{to: Zq7vX2mK}]}}]}",
+                CHART + "\"{a: null, b: Zq7vX2mK}\\n\"}]}",
                 CHART + "{env: [{name: DB_PASSWORD, value: Zq7vX2mK}]}}]}",
                 CHART + "{extra: [{kind: Secret, stringData: {a: Zq7vX2mK}}]}}]}",
                 CHART + "\"{b: null, extra: [{kind: Secret, stringData: {a: Zq7vX2mK}}]}\\n\"}]}",
@@ -79,6 +95,7 @@ class NormalFormTest {
         var form = NormalForm.of(Definition.parse(BASE + setting), Inventory.EMPTY);
         assertFalse(form.toString().contains("Zq7v"), form::toString);
         assertEquals(1, form.needs().size());
+        assertEquals(form, form.withoutValues());
         var refusal = assertThrows(InvalidClusterException.class, () -> Definition.parse(form.yaml()));
         assertTrue(refusal.getMessage().contains("looks secret"), refusal::getMessage);
     }

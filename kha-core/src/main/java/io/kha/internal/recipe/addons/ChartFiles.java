@@ -25,23 +25,15 @@ import java.util.Map;
  * @param values the arguments by which Helm finds the values
  */
 record ChartFiles(List<Op> ops, List<String> source, List<String> values) {
-    private static final String VALUES = Helm.FOLDER + "/values.json";
-    private static final String SECRET_VALUES = Helm.FOLDER + "/secret-values.json";
+    private static final String VALUES = Helm.FOLDER + "/secret-values.json";
 
     static ChartFiles of(Chart chart, Seen master, Fleet fleet) {
         var ops = new ArrayList<Op>(
                 List.of(Helm.ended(chart.timeout()), new Op.MakeDirectory(Helm.FOLDER, "0700", NeededOps.ROOT)));
         var source = source(chart, ops, master, fleet);
-        var values = new ArrayList<>(List.of("--values=" + VALUES));
-        ops.add(NeededOps.written(
-                VALUES, "0600", Content.of(ChartValues.text(ChartValues.plain(chart, fleet.cluster())))));
-        var secret = ChartValues.secret(chart, fleet.cluster());
-        if (!secret.isEmpty()) {
-            var text = "# " + PasswordFiles.salt(master) + "\n" + ChartValues.json(secret) + "\n";
-            ops.add(NeededOps.written(SECRET_VALUES, "0600", Content.of(Secret.of(text))));
-            values.add("--values=" + SECRET_VALUES);
-        }
-        return new ChartFiles(ops, source, values);
+        var text = "# " + PasswordFiles.salt(master) + "\n" + ChartValues.json(ChartValues.of(chart, fleet.cluster()));
+        ops.add(NeededOps.written(VALUES, "0600", Content.of(Secret.of(text + "\n"))));
+        return new ChartFiles(ops, source, List.of("--values=" + VALUES));
     }
 
     private static List<String> source(Chart chart, List<Op> ops, Seen master, Fleet fleet) {

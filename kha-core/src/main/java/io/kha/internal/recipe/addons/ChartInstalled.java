@@ -163,7 +163,8 @@ final class ChartInstalled extends NamedStep implements Destructive {
                 .flatMap(revision -> ChartLosses.spared(revision, PlannedFleet.advisory(fleet)));
         var found = deployed.stream().flatMap(revision -> revision.objectsBeforeKha(PlannedFleet.advisory(fleet)));
         var prepared = Lists.concat(Helm.objects("delete", hooks), Helm.objects("keep", data, found.toList()));
-        return Decision.change(reason + unknown.orElse(""), Lists.concat(prepared, installed(seen, fleet)));
+        var values = ChartState.deployed(revisions).isEmpty() ? ChartState.values(chart, fleet) : "";
+        return Decision.change(reason + unknown.orElse("") + values, Lists.concat(prepared, installed(seen, fleet)));
     }
 
     @Override
@@ -176,7 +177,7 @@ final class ChartInstalled extends NamedStep implements Destructive {
             }
             var restored = release.why() == UnknownRead.Why.UNSETTLED; // otherwise there is no cluster yet
             var prepared = restored ? List.<Op>of(Helm.anyObjects("delete"), Helm.anyObjects("keep")) : List.<Op>of();
-            return Decision.change("decided during the apply", Lists.concat(prepared, installed(seen, fleet)));
+            return Decision.change("decided during the apply" + ChartState.values(chart, fleet), Lists.concat(prepared, installed(seen, fleet)));
         }
     }
 

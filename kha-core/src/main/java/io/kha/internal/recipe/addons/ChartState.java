@@ -6,24 +6,26 @@ import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.step.FleetCache;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** How a release differs from its chart in the definition. Says nothing of a secret value but its key. */
 final class ChartState {
     private static final String MADE = "kha: ";
     private static final String SECRET = "; secret values: ";
-    private static final int MANY = 20;
-    private static final int LONGEST = 80;
+    private static final String UNSET = "(not set)";
 
     /** Helm keeps all numbers as floating ones. */
     private static final Comparator<JsonNode> SAME =
@@ -129,7 +131,7 @@ final class ChartState {
                 revisions.stream().filter(revision -> revision.is("deployed")).toList());
     }
 
-    /** What the definition changes in a revision. Of one that kha has not made, any value may be secret. */
+    /** What the definition changes in a revision. */
     static List<String> changes(Revision deployed, Chart chart, Fleet fleet) {
         return changes(deployed, chart, fleet, true);
     }
@@ -147,32 +149,35 @@ final class ChartState {
                             ? origin(chart, fleet)
                             : (Shown.plain(version(chart, fleet)) + " (" + origin(chart, fleet) + ")").strip()));
         }
-        var secret = new HashSet<>(chart.secretValues().keySet());
-        secret.addAll(secretKeys(deployed));
-        var hidden = ChartValues.leaves(ChartValues.secret(chart, fleet.cluster()));
-        var before = ChartValues.leaves(deployed.values());
-        var after = ChartValues.leaves(ChartValues.of(chart, fleet.cluster()));
+        var wanted = ChartValues.of(chart, fleet.cluster());
+        var before = ChartValues.scalars(deployed.values());
+        var after = ChartValues.scalars(wanted);
         var keys = new TreeSet<>(before.keySet());
         keys.addAll(after.keySet());
-        var lines = new ArrayList<String>();
-        for (var key : keys) {
-            var old = before.getOrDefault(key, MissingNode.getInstance());
-            var wanted = after.getOrDefault(key, MissingNode.getInstance());
-            if (!old.equals(SAME, wanted)) {
-                var how = shown(old, !ours || secret.contains(key)) + " -> " + shown(wanted, hidden.containsKey(key));
-                lines.add(Shown.plain(key) + (withValues ? ": " + how : ""));
-            }
+        keys.removeIf(key -> before.getOrDefault(key, MissingNode.getInstance())
+                .equals(SAME, after.getOrDefault(key, MissingNode.getInstance())));
+        if (keys.isEmpty()) {
+            return reasons;
         }
-        if (!lines.isEmpty()) {
-            reasons.add("values change: " + String.join(", ", lines.subList(0, Math.min(MANY, lines.size())))
-                    + (lines.size() > MANY ? ", and " + (lines.size() - MANY) + " more" : ""));
-        }
-        return reasons;
+        var was = shown(deployed.values());
+        var is = shown(wanted);
+        var lines = keys.stream()
+                .map(key -> Shown.plain(key)
+                        + (withValues ? ": " + was.getOrDefault(key, UNSET) + " -> " + is.getOrDefault(key, UNSET) : ""))
+                .toList();
+        return Lists.with(reasons, "values change: " + (withValues ? String.join(Shown.BREAK, lines) : Lists.few(lines)));
+    }
+
+    /** The values of an installation, as further lines of its reason. */
+    static String values(Chart chart, Fleet fleet) {
+        return shown(ChartValues.of(chart, fleet.cluster())).entrySet().stream()
+                .map(it -> Shown.BREAK + Shown.plain(it.getKey()) + ": " + it.getValue())
+                .collect(Collectors.joining());
     }
 
     /** The keys of a revision's values that were given as secret, or look so. */
     static Set<String> secretKeys(Revision revision) {
-        var keys = new TreeSet<>(ChartValues.secretKeys(revision.values()));
+        var keys = new TreeSet<>(ChartValues.lookingSecret(revision.values()).keySet());
         var noted = revision.description().split(SECRET, 2);
         if (noted.length == 2 && noted[0].startsWith(MADE)) {
             YamlTrees.ifReadable("keys: " + noted[1])
@@ -181,11 +186,10 @@ final class ChartState {
         return keys;
     }
 
-    private static String shown(JsonNode value, boolean secret) {
-        if (value.isMissingNode()) {
-            return "(not set)";
-        }
-        var text = secret ? "(hidden)" : value.toString();
-        return text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
+    private static Map<String, String> shown(JsonNode values) {
+        var shown = new TreeMap<String, String>();
+        ChartValues.scalars(ChartValues.masked(values, "(hidden)"))
+                .forEach((key, value) -> shown.put(key, value.asText().isEmpty() ? value.toString() : value.asText()));
+        return shown;
     }
 }

@@ -113,7 +113,7 @@ record OwnFiles(Recipe recipe) implements Comparison {
         return FleetCache.get(fleet, OwnFiles.class, () -> History.of(fleet)
                         .newest()
                         .filter(last -> last.ended()
-                                && related(last.definition())
+                                && related(last.form().yaml())
                                         .equals(related(NormalForm.of(fleet.cluster(), fleet.inventory())
                                                 .yaml()))))
                 .filter(last -> !last.absent().contains(seen.host().name()));

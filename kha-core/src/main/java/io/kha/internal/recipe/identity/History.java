@@ -94,7 +94,7 @@ public record History(List<Entry> entries) {
         }
 
         public NormalForm form() {
-            return new NormalForm(definition, contents, needs);
+            return new NormalForm(definition, contents, needs).withoutValues();
         }
 
         public Entry withEnd() {

@@ -9,6 +9,7 @@ import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.objects.ChangedFields;
 import io.kha.k8s.internal.objects.Desired;
@@ -66,14 +67,14 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        var weighty = new ArrayList<String>(); // named however many they are
+        var existing = new ArrayList<String>(); // named however many they are
         var others = new ArrayList<String>();
         for (var each : due) {
             var there = there(each);
             var wanted = Doc.parse(each.body());
             var parts = new ArrayList<>(update(each).fates());
             boolean foreign = there.has() && !ObjectOps.isMarked(there);
-            var list = foreign || !parts.isEmpty() ? weighty : others;
+            var list = there.has() ? existing : others;
             var changed = there.has() ? ChangedFields.of(wanted, there) : "";
             if (!changed.isEmpty()) {
                 parts.add(0, "changes " + changed);
@@ -88,9 +89,9 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
             list.add(each.name() + " " + (parts.isEmpty() ? state(each) : String.join(", and ", parts)));
         }
         if (!others.isEmpty()) {
-            weighty.add(words(others));
+            existing.add(words(others));
         }
-        return Decision.of(String.join("; ", weighty), Kinds.eachInOrder(due, this::ops));
+        return Decision.of(String.join(Shown.BREAK, existing), Kinds.eachInOrder(due, this::ops));
     }
 
     /** How an object that is due differs, without any value. */

@@ -26,7 +26,10 @@ public final class ChangedFields {
         if (wanted.text("kind").equals("Secret")) {
             return "";
         }
-        var all = differing("", wanted, there, value -> false).toList();
+        var all = differing("", wanted, there, value -> false)
+                .map(field -> field.replaceFirst("\\.openAPIV3Schema\\b.*", "")) // mostly descriptions
+                .distinct()
+                .toList();
         return String.join(", ", all.subList(0, Math.min(MOST, all.size())))
                 + (all.size() > MOST ? " and " + (all.size() - MOST) + " more fields" : "");
     }

@@ -292,7 +292,7 @@ class KubernetesApiTest {
                         .replace("hunter2", "hunter3"));
         var changed = cluster.with(c -> c.addons(io.kha.Addons.of(blue)));
         assertEquals(
-                "ConfigMap default/web changes data.color (\"red\" -> \"blue\"); Secret default/login was made from another manifest;"
+                "ConfigMap default/web changes data.color (\"red\" -> \"blue\");  Secret default/login was made from another manifest; "
                         + " Deployment default/web changes spec.replicas (1 -> 2)",
                 assertInstanceOf(Decision.Change.class, given(changed).decide(new ManifestsApplied(blue, cache)))
                         .reason());
@@ -354,7 +354,7 @@ class KubernetesApiTest {
                 "own",
                 web.formatted("web:2", 8080, "{name: D, value: e}") + "---\n" + login.formatted("password: mine"));
         assertEquals(
-                "Secret default/found removes 1 key; Deployment default/found changes spec.template.spec.containers[0].ports,"
+                "Secret default/found removes 1 key;  Deployment default/found changes spec.template.spec.containers[0].ports,"
                         + " spec.template.spec.containers[0].env, and gives back spec.template.spec.containers[web].env[B],"
                         + " and removes spec.template.spec.containers[web].env[C]",
                 assertInstanceOf(Decision.Change.class, given(with(second)).decide(new ManifestsApplied(second, cache)))
