@@ -307,6 +307,19 @@ class ManifestLossesTest {
     }
 
     @Test
+    void eachChangedObjectHasALine_andASchemaIsOneField() {
+        var crd = """
+                {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: carts.example.org},
+                 spec: {group: example.org, scope: Cluster, names: {kind: Cart, plural: carts}, versions: [{name: v1, served: true,
+                   storage: true, schema: {openAPIV3Schema: {type: object, title: %1$s, description: %1$s}}}]}}
+                """;
+        apply(crd.formatted("old"), MAP.formatted("a: x"));
+        says(
+                kha.plan(with(crd.formatted("new"), MAP.formatted("a: z"))).diff(),
+                "carts.example.org changes spec.versions[0].schema;\n      ConfigMap app changes data.a");
+    }
+
+    @Test
     void aPlanShowsNoPasswordAmongTheFields() {
         apply(SET.formatted("", "{name: DB_PASSWORD, value: old-one}, {name: LEVEL, value: info}"));
         var plan =
