@@ -3,23 +3,21 @@ package io.kha.internal.objects;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.Loss;
 import io.kha.internal.step.ParseCache;
-import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Urls;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.function.Function;
 
 /** Looks objects of any kind up in the API, and follows their owners. What the API does not answer is an {@link UnknownRead}. */
 public record LiveObjects(Seen api) {
@@ -68,82 +66,6 @@ public record LiveObjects(Seen api) {
         return Lists.stream(list.path("items")).toList();
     }
 
-    /** The volume claims that Kubernetes deletes with the objects of these uids, also through owners in between. */
-    public List<Loss> claimsLostWith(Set<String> uids, String step) {
-        var claims = uids.isEmpty() ? List.<JsonNode>of() : claims();
-        var owners = new HashMap<ObjectName, JsonNode>();
-        for (Collection<JsonNode> below = claims; !below.isEmpty(); ) {
-            var above = of(below.stream()
-                    .flatMap(object -> owners(object).stream())
-                    .filter(name -> !owners.containsKey(name))
-                    .toList());
-            owners.putAll(above);
-            below = above.values();
-        }
-        return claims.stream()
-                .filter(claim -> goes(claim, uids, owners, owners.size()))
-                .map(claim -> Loss.of(
-                        Loss.OBJECT,
-                        Fleet.API.name(),
-                        claim.at("/metadata/namespace").asText() + "/PersistentVolumeClaim/"
-                                + claim.at("/metadata/name").asText(),
-                        step,
-                        "the claim is deleted with its owner " + owners(claim).get(0).kind() + "/"
-                                + owners(claim).get(0).name() + ", and its volume may be too"))
-                .toList();
-    }
-
-    /**
-     * The volume claims that a StatefulSet with {@code whenScaled: Delete} loses if it gets this first ordinal and this number of replicas.
-     *
-     * @param json the StatefulSet as the API has it
-     */
-    public List<Loss> claimsScaledAway(String json, long first, long replicas, String step) {
-        var set = JsonTrees.orMissing(json);
-        var name = set.at("/metadata/name").asText();
-        long from = set.at("/spec/ordinals/start").asLong();
-        var claims = LongStream.range(from, from + set.at("/spec/replicas").asLong(1))
-                .filter(ordinal -> ordinal < first || ordinal >= first + replicas)
-                .boxed()
-                .flatMap(ordinal -> Lists.stream(set.at("/spec/volumeClaimTemplates"))
-                        .map(template -> template.at("/metadata/name").asText() + "-" + name + "-" + ordinal))
-                .map(claim -> new ObjectName(
-                        "v1",
-                        "PersistentVolumeClaim",
-                        set.at("/metadata/namespace").asText(),
-                        claim));
-        return of(claims.toList()).keySet().stream()
-                .map(claim -> Loss.of(
-                        Loss.OBJECT,
-                        Fleet.API.name(),
-                        claim.namespace() + "/" + claim.kind() + "/" + claim.name(),
-                        step,
-                        "the claim is deleted, and its volume may be too, because the StatefulSet " + name
-                                + " loses its pod and has whenScaled: Delete"))
-                .toList();
-    }
-
-    /** An object goes with the last of its owners. {@code depth} ends a circle of owners. */
-    private static boolean goes(JsonNode object, Set<String> uids, Map<ObjectName, JsonNode> live, int depth) {
-        var owners =
-                owners(object).stream().filter(live::containsKey).map(live::get).toList();
-        return depth > 0
-                && !owners.isEmpty()
-                && owners.stream().allMatch(owner -> uids.contains(uid(owner)) || goes(owner, uids, live, depth - 1));
-    }
-
-    /** Without pods: the claim of a pod is an ephemeral volume, which no rollout leaves either. */
-    private static List<ObjectName> owners(JsonNode object) {
-        return Lists.stream(object.at("/metadata/ownerReferences"))
-                .map(owner -> new ObjectName(
-                        owner.path("apiVersion").asText(),
-                        owner.path("kind").asText(),
-                        object.at("/metadata/namespace").asText(),
-                        owner.path("name").asText()))
-                .filter(owner -> !owner.kind().equals("Pod"))
-                .toList();
-    }
-
     public static String uid(JsonNode object) {
         return object.at("/metadata/uid").asText();
     }
@@ -157,8 +79,28 @@ public record LiveObjects(Seen api) {
         }
     }
 
+    /** Applies a function to each item. What they need of the API is asked for together, so more items take no more rounds. */
+    public static <T, R> List<R> together(Collection<T> items, Function<T, R> function) {
+        var results = new ArrayList<R>();
+        var unknown = new ArrayList<UnknownRead>();
+        for (var item : items) {
+            try {
+                results.add(function.apply(item));
+            } catch (UnknownRead u) {
+                if (u.why() != UnknownRead.Why.UNASKED || !u.host().equals(Fleet.API)) {
+                    throw u;
+                }
+                unknown.add(u);
+            }
+        }
+        if (unknown.isEmpty()) {
+            return results;
+        }
+        throw unknown.get(0).with(unknown.stream().flatMap(u -> u.reads().stream()).toList());
+    }
+
     /** Without those that are not found. */
-    private Map<Read.Api, JsonNode> answers(Collection<Read.Api> reads) {
+    Map<Read.Api, JsonNode> answers(Collection<Read.Api> reads) {
         ask(reads, api);
         var answers = new HashMap<Read.Api, JsonNode>();
         for (var read : new LinkedHashSet<>(reads)) {

@@ -1,7 +1,6 @@
 package io.kha.internal.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.Loss;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.Collection;
@@ -113,22 +112,6 @@ public record ObjectName(String apiVersion, String kind, String namespace, Strin
     /** The form that the script {@code helm-objects} takes. */
     public String argument() {
         return namespace + "/" + kind + (group().isEmpty() ? "" : "." + group()) + "/" + name;
-    }
-
-    /** The loss of an object that holds data. */
-    public Loss loss(String host, String step) {
-        return kind.equals(CLAIM)
-                ? Loss.of(Loss.OBJECT, host, toString(), step, "the claim is deleted, and its volume may be too")
-                : Loss.of(
-                        Loss.OBJECT,
-                        host,
-                        kind + "/" + name,
-                        step,
-                        switch (kind) {
-                            case NAMESPACE -> "the namespace is deleted with all that is in it";
-                            case VOLUME -> "the volume is deleted, and its data may be too";
-                            default -> "the definition is deleted with all objects of its kind";
-                        });
     }
 
     @Override

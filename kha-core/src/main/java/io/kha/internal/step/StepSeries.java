@@ -6,6 +6,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -35,8 +36,18 @@ public final class StepSeries extends FixedReadsStep implements MaintenanceStep 
                 .toList());
     }
 
-    /** The recipe with the members that its series have in a cluster. */
-    public static Recipe expanded(Recipe recipe, Cluster cluster) {
+    /** A step whose work depends on which other steps its recipe has. */
+    public interface Linked {
+        Step in(Recipe recipe, Cluster cluster);
+    }
+
+    /** The recipe with its steps linked, and with the members that its series have in a cluster. */
+    public static Recipe expanded(Recipe given, Cluster cluster) {
+        var recipe = Recipe.of(given.placements().stream()
+                .map(it -> it.step() instanceof Linked step
+                        ? new Placement(step.in(given, cluster), it.where(), it.after(), it.rolling(), it.gate())
+                        : it)
+                .toList());
         if (recipe.placements().stream()
                 .allMatch(placement -> members(placement, cluster).isEmpty())) {
             return recipe;

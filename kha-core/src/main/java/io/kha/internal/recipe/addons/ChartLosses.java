@@ -3,6 +3,7 @@ package io.kha.internal.recipe.addons;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Loss;
+import io.kha.internal.objects.Deletion;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
@@ -37,8 +38,7 @@ final class ChartLosses {
     /** The objects of manifests that a release's cannot be changed into. Helm deletes its own, and they are made anew. */
     private static Set<ObjectName> unfit(Revision revision, Fleet now) {
         var given = new HashMap<ObjectName, JsonNode>();
-        Purge.documents(now.cluster())
-                .forEach(each -> given.put(ObjectName.of(each.getValue(), "default"), each.getValue()));
+        Purge.documents(now).values().forEach(given::putAll);
         var live = ObjectName.live(
                 ObjectName.among(given.keySet(), revision.objects().toList(), now), now);
         live.entrySet()
@@ -47,21 +47,10 @@ final class ChartLosses {
         return live.keySet();
     }
 
-    /** The objects that go when a release is uninstalled, as the API has them. */
-    static Map<ObjectName, JsonNode> uninstalled(Revision last, List<Move> moves, Fleet now) {
-        var staying = Lists.concat(
-                spared(last, now).toList(), moves.stream().map(Move::object).toList());
-        var going = ObjectName.live(ObjectName.without(last.objects().toList(), staying, now), now);
-        boolean purged = now.cluster().addons().purged().contains(last.name());
-        var owners = List.of("/", last.namespace() + "/" + last.name());
-        going.values().removeIf(live -> !owners.contains(Helm.release(live)) || (Helm.keeps(live) && !purged));
-        return going;
-    }
-
     /** The claims that go with objects. */
     static List<Loss> claims(Collection<JsonNode> going, String step, Fleet now) {
-        return new LiveObjects(now.seen(Fleet.API))
-                .claimsLostWith(going.stream().map(LiveObjects::uid).collect(Collectors.toSet()), step);
+        return new Deletion(now.seen(Fleet.API), step)
+                .ownedClaims(going.stream().map(LiveObjects::uid).collect(Collectors.toSet()));
     }
 
     /** What is lost when Helm runs for a chart, as far as that is known: without a rendering it is not. */
@@ -110,12 +99,12 @@ final class ChartLosses {
         var sets = given.keySet().stream()
                 .filter(object -> object.kind().equals("StatefulSet"))
                 .toList();
+        var deletion = new Deletion(now.seen(Fleet.API), step);
+        var earlier = before.map(Revision::byObject).orElse(Map.of());
         ObjectName.live(sets, now).forEach((object, live) -> {
-            var earlier = before.stream().flatMap(revision -> revision.documents()
-                    .filter(each -> ObjectName.of(each, revision.namespace()).equals(object)));
-            boolean hadReplicas = earlier.anyMatch(each -> each.path("spec").hasNonNull("replicas"));
-            losses.addAll(
-                    scaledDown(live, Objects.requireNonNull(given.get(object)).path("spec"), hadReplicas, step, now));
+            var wanted = Objects.requireNonNull(given.get(object));
+            var old = earlier.getOrDefault(object, wanted); // Helm removes a field that only this one has
+            losses.addAll(deletion.scaledAway(live, wanted, field -> old.at(field).isValueNode()));
         });
         return losses;
     }
@@ -174,19 +163,6 @@ final class ChartLosses {
         return Lists.stream(job.at("/status/conditions"))
                 .anyMatch(condition -> condition.path("type").asText().matches("Complete|Failed")
                         && condition.path("status").asText().equals("True"));
-    }
-
-    /** Helm leaves a field that neither revision has, and removes one that only the old one had. */
-    private static List<Loss> scaledDown(JsonNode live, JsonNode next, boolean hadReplicas, String step, Fleet now) {
-        var policy = "/persistentVolumeClaimRetentionPolicy/whenScaled";
-        var spec = live.path("spec");
-        int replicas = next.path("replicas")
-                .asInt(hadReplicas ? 1 : spec.path("replicas").asInt(1));
-        return next.at(policy).asText(spec.at(policy).asText()).equals("Delete")
-                ? new LiveObjects(now.seen(Fleet.API))
-                        .claimsScaledAway(
-                                live.toString(), next.at("/ordinals/start").asInt(), replicas, step)
-                : List.of();
     }
 
     private static Loss loss(String name, String step, String what) {

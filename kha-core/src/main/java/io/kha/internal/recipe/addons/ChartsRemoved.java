@@ -1,13 +1,20 @@
 package io.kha.internal.recipe.addons;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.model.Charts;
 import io.kha.internal.nodes.NetworkAgents;
+import io.kha.internal.objects.Deletion;
+import io.kha.internal.objects.Deletion.Turn;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
@@ -21,32 +28,87 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code charts/removed}: the cluster has no release of kha's that the definition lacks. */
-final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Destructive {
+final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Destructive, Deletion.Uninstalling {
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     ChartsRemoved() {
         super(StepId.CHARTS_REMOVED, "dropped charts are uninstalled", List.of(Read.file(Helm.PROGRAM)));
     }
 
-    /** The last revision of each release that the definition neither has nor keeps. */
+    /** The last revision of each release that the definition neither has nor keeps. Those with CRDs, the operators, come last. */
     static List<Revision> dropped(Fleet fleet) {
         var charts = Charts.of(fleet.cluster());
-        var dropped = new ArrayList<Revision>();
-        for (var revisions : Revision.byRelease(fleet)) {
+        var dropped = Revision.byRelease(fleet).stream()
+                .filter(all -> !all.get(0).isKept(fleet) && charts.stream().noneMatch(all.get(0)::isOf))
+                .toList();
+        var lasts = LiveObjects.together(dropped, revisions -> {
             var last = Revision.last(revisions).orElseThrow();
-            if (!last.isKept(fleet) && charts.stream().noneMatch(last::isOf)) {
-                dropped.add(FailedRevisions.objects(revisions, fleet)
-                        .map(last::with)
-                        .orElse(last));
-            }
+            return FailedRevisions.objects(revisions, fleet).map(last::with).orElse(last);
+        });
+        lasts.sort(Comparator.comparing(ChartsRemoved::hasCrds).thenComparing(last -> !needsOperators(last)));
+        return lasts;
+    }
+
+    private static boolean hasCrds(Revision last) {
+        return Stream.concat(last.objects(), last.definitions()).anyMatch(Purge::isCrd);
+    }
+
+    /** Whether custom resources are left to Helm: a pre-delete hook may need them, or refuse their deletion. */
+    private static boolean needsOperators(Revision last) {
+        return !hooks(last, "pre-delete").isEmpty()
+                && last.objects().anyMatch(object -> Turn.of(object) == Turn.CUSTOM_RESOURCES);
+    }
+
+    private static List<String> hooks(Revision last, String event) {
+        return last.hooks()
+                .filter(it -> it.at("/metadata/annotations/helm.sh~1hook").asText().contains(event))
+                .map(it -> it.path("kind").asText() + "/" + ApiLists.name(it))
+                .toList();
+    }
+
+    /** The objects that go when a release is uninstalled, as the API has them. */
+    static Map<ObjectName, JsonNode> going(Revision last, Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        var moving = FleetCache.get(fleet, Move.class, () -> Move.all(fleet));
+        var staying = Stream.concat(ChartLosses.spared(last, now), moving.stream().map(Move::object));
+        var going = ObjectName.live(ObjectName.without(last.objects().toList(), staying.toList(), now), now);
+        var owners = List.of("/", last.toString());
+        boolean purged = Purge.includes(last.name(), fleet);
+        going.values().removeIf(live -> !owners.contains(Helm.release(live)) || (Helm.keeps(live) && !purged));
+        return going;
+    }
+
+    @Override
+    public Map<String, JsonNode> first(Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        var first = new LinkedHashMap<String, JsonNode>();
+        if (!PlannedFleet.postpones(fleet, id()) && (Artifacts.sendsHelm(fleet.cluster()) || Helm.isThere(now))) {
+            LiveObjects.together(dropped(now), last -> first(last, fleet)).forEach(first::putAll);
         }
-        return dropped;
+        return first;
+    }
+
+    private static Map<String, JsonNode> first(Revision last, Fleet fleet) {
+        var until = needsOperators(last) ? Turn.WEBHOOKS : Turn.CUSTOM_RESOURCES;
+        var early = last.documents()
+                .filter(document -> !Helm.keeps(document) && !last.is("uninstalled"))
+                .map(document -> ObjectName.of(document, last.namespace()))
+                .filter(object -> Turn.of(object).compareTo(until) <= 0)
+                .toList();
+        var going = early.isEmpty() ? Map.<ObjectName, JsonNode>of() : going(last, fleet);
+        var first = new LinkedHashMap<String, JsonNode>();
+        ObjectName.paths(early, PlannedFleet.advisory(fleet))
+                .forEach((object, path) -> first.compute(path, (key, none) -> going.get(object)));
+        return first;
     }
 
     @Override
@@ -57,25 +119,15 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
     private static Decision removal(Fleet fleet) {
         var ops = new ArrayList<Op>();
         var dropped = dropped(fleet);
-        // Namespaces come last, because one may have the record of another release.
-        var purged = dropped.stream()
-                .flatMap(last -> purged(last, fleet).stream())
-                .distinct()
-                .sorted(Comparator.comparing(object -> object.kind().equals(ObjectName.NAMESPACE)))
-                .toList();
         // In a purge all records stay to the end, so that after an interruption the next plan finds the same objects to
         // delete and to spare.
         var forgetting = new ArrayList<Op>();
         for (var last : dropped) {
             var uninstall = Helm.call("uninstall", last.name(), last.namespace(), TIMEOUT)
                     .with(List.of("--ignore-not-found"))
-                    // The hook of Calico's chart would delete the network that the new release has taken over.
-                    .with(
-                            successors(last, fleet).findAny().isPresent()
-                                            && last.documents().anyMatch(NetworkAgents::is)
-                                    ? List.of("--no-hooks")
-                                    : List.of());
-            boolean purges = fleet.cluster().addons().purged().contains(last.name());
+                    .with(skipsHooks(last, fleet) ? List.of("--no-hooks") : List.of())
+                    .with(needsOperators(last) && !hasCrds(last) ? List.of("--wait") : List.of());
+            boolean purges = Purge.includes(last.name(), fleet);
             ops.add(Helm.ended(TIMEOUT));
             if (!last.is("deployed") && !last.is("uninstalled")) {
                 ops.addAll(Helm.objects("delete", last.blockingHooks()));
@@ -91,8 +143,11 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                         purges ? 0 : forgetting.size(), uninstall.attached(Duration.ofMinutes(2), ApiLists.LEASES));
             }
         }
+        // A release's own namespace comes last, because it has the record.
         // One by one, because a StatefulSet's claims are no longer found once they are deleted.
-        purged.forEach(object -> ops.addAll(Helm.objects("delete", Stream.of(object))));
+        Purge.ofCharts(fleet).keySet().stream()
+                .sorted(Comparator.comparing(Turn::of).thenComparing(it -> it.name().equals(it.namespace())))
+                .forEach(object -> ops.addAll(Helm.objects("delete", Stream.of(object))));
         return Decision.of(
                 "the definition no longer has "
                         + dropped.stream()
@@ -111,51 +166,48 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
      * does not answer, that is left to the first plan that can ask it.
      */
     static Decision asNow(Fleet fleet, Function<Fleet, Decision> decide) {
-        try {
-            return decide.apply(PlannedFleet.advisory(fleet));
-        } catch (UnknownRead unknown) {
-            if (unknown.why() == UnknownRead.Why.UNASKED) {
-                throw unknown;
-            }
-            return Decision.satisfied();
-        }
+        return Known.asked(() -> decide.apply(PlannedFleet.advisory(fleet))).orElse(Decision.satisfied());
     }
 
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
         var losses = new ArrayList<Loss>();
         var api = Fleet.API.name();
-        for (var last : dropped(fleet)) {
-            var purged = purged(last, fleet);
-            var going = ChartLosses.uninstalled(last, Move.all(fleet), fleet);
-            var owned = ChartLosses.claims(going.values(), id(), fleet).stream()
-                    .filter(claim -> purged.stream().map(ObjectName::toString).noneMatch(claim.name()::equals))
-                    .toList();
-            var staying = "; its CRDs, namespaces and " + (owned.isEmpty() ? "" : "other ") + "volume claims stay";
-            losses.add(Loss.of(
-                    Loss.ADDON,
-                    api,
-                    last.name(),
-                    StepId.CHARTS_REMOVED.id(),
-                    "the release in the namespace " + last.namespace() + " is uninstalled"
-                            + (purged.isEmpty() ? staying : "")));
+        var dropped = dropped(fleet);
+        var deleted = new LinkedHashMap<ObjectName, JsonNode>();
+        var reasons = new HashMap<ObjectName, String>();
+        for (var each : LiveObjects.together(dropped, last -> Map.entry(last, going(last, fleet)))) {
+            var last = each.getKey();
+            var going = each.getValue();
+            var what = "the release in the namespace " + last.namespace() + " is uninstalled" + fateOfData(last, fleet);
+            losses.add(Loss.of(Loss.ADDON, api, last.name(), id(), what));
             if (going.values().stream().anyMatch(NetworkAgents::is)
                     && successors(last, fleet).map(Chart::namespace).noneMatch(last.namespace()::equals)) {
                 losses.add(Loss.of(Loss.NETWORK, api, last.name(), id(), NetworkAgents.LOST));
             }
-            going.forEach((object, live) -> losses.add(Loss.of(
-                    Loss.OBJECT,
-                    api,
-                    live.at("/metadata").has("namespace") ? object.toString() : object.kind() + "/" + object.name(),
-                    id(),
-                    "deleted with the release " + last.name() + ", unless it moves to another chart"
-                            + (Helm.release(live).equals("/")
-                                    ? "; it has lost Helm's annotations, so a Helm after 4.2 may leave it"
-                                    : ""))));
-            losses.addAll(owned);
-            purged.forEach(object -> losses.add(object.loss(api, StepId.CHARTS_REMOVED.id())));
+            deleted.putAll(going);
+            var reason = "because the release " + last.name() + " is uninstalled, unless it moves to another chart";
+            var unmarked = reason + "; it has lost Helm's annotations, so a Helm after 4.2 may leave it";
+            going.forEach((object, live) -> reasons.put(object, Helm.release(live).equals("/") ? unmarked : reason));
         }
+        var purged = Purge.ofCharts(fleet);
+        deleted.putAll(ObjectName.live(purged.keySet(), fleet));
+        losses.addAll(new Deletion(fleet.seen(Fleet.API), id())
+                .losses(deleted, it -> reasons.getOrDefault(it, "because the add-on " + purged.get(it) + " is purged")));
         return losses;
+    }
+
+    private static String fateOfData(Revision last, Fleet fleet) {
+        var hooks = hooks(last, "-delete");
+        if (!hooks.isEmpty() && !skipsHooks(last, fleet)) {
+            return "; kha cannot tell what its delete hooks do: " + String.join(", ", hooks);
+        }
+        return Purge.includes(last.name(), fleet) ? "" : "; its CRDs, namespaces and PVCs stay, unless they are listed";
+    }
+
+    /** The hook of Calico's chart would delete the network that the new release has taken over. */
+    private static boolean skipsHooks(Revision last, Fleet fleet) {
+        return successors(last, fleet).findAny().isPresent() && last.documents().anyMatch(NetworkAgents::is);
     }
 
     /** The definition's charts that are this release's chart under another name. */
@@ -163,56 +215,5 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
         var name = last.chart().split(" ", -1)[0] + " ";
         return Charts.of(fleet.cluster()).stream()
                 .filter(chart -> ChartState.version(chart, fleet).startsWith(name));
-    }
-
-    /** What is deleted with a release only because the definition asks for it. Namespaces come last: one has the record. */
-    static List<ObjectName> purged(Revision last, Fleet fleet) {
-        if (!fleet.cluster().addons().purged().contains(last.name())) {
-            return List.of();
-        }
-        var own = new ObjectName("v1", ObjectName.NAMESPACE, last.namespace(), last.namespace());
-        var all = Stream.of(last.objects(), last.definitions(), claims(last, fleet), Stream.of(own))
-                .flatMap(objects -> objects)
-                .filter(ObjectName::holdsData)
-                .filter(object -> !object.kind().equals(ObjectName.NAMESPACE) || !isNeeded(object.name(), fleet))
-                .distinct()
-                .sorted(Comparator.comparing(object -> object.equals(own)))
-                .toList();
-        var wanted = Purge.objects(fleet).stream()
-                .filter(object -> !object.kind().equals(ObjectName.DEFINITION)); // Purge refuses these
-        return ObjectName.without(all, wanted.toList(), PlannedFleet.advisory(fleet));
-    }
-
-    /** The claims that the release's StatefulSets have made. */
-    private static Stream<ObjectName> claims(Revision last, Fleet fleet) {
-        return last.documents()
-                .filter(object -> object.path("kind").asText().equals("StatefulSet"))
-                .flatMap(set -> {
-                    var namespace = ObjectName.of(set, last.namespace()).namespace();
-                    var prefixes = Lists.stream(set.at("/spec/volumeClaimTemplates"))
-                            .map(template -> ApiLists.name(template) + "-" + ApiLists.name(set))
-                            .toList();
-                    return ApiLists.items(
-                                    fleet, new Read.Api("/api/v1/namespaces/" + namespace + "/persistentvolumeclaims"))
-                            .stream()
-                            .map(ApiLists::name)
-                            .filter(name -> prefixes.contains(name.replaceFirst("-[0-9]+$", "")))
-                            .map(name -> new ObjectName("v1", ObjectName.CLAIM, namespace, name));
-                });
-    }
-
-    /** Whether a namespace is Kubernetes' own, the definition has something in it, or a release that is not purged leaves its data there. */
-    private static boolean isNeeded(String namespace, Fleet fleet) {
-        var cluster = fleet.cluster();
-        return namespace.equals("default")
-                || namespace.startsWith("kube-")
-                || Charts.of(cluster).stream()
-                        .anyMatch(chart -> chart.namespace().equals(namespace))
-                || Revision.in(fleet, Revision.ALL).stream()
-                        .anyMatch(other -> other.namespace().equals(namespace)
-                                && !cluster.addons().purged().contains(other.name()))
-                || Purge.objects(fleet).stream()
-                        .anyMatch(object -> namespace.equals(
-                                object.kind().equals(ObjectName.NAMESPACE) ? object.name() : object.namespace()));
     }
 }

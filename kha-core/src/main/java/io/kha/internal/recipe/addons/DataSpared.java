@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.addons;
 
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.MaintenanceStep;
@@ -15,15 +16,14 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** {@code charts/spared}: Helm's records of dropped releases tell it to leave their data and what is not theirs alone, and no CRD in use is purged. */
 final class DataSpared extends NamedStep implements MaintenanceStep {
     DataSpared() {
-        super(StepId.CHARTS_SPARED, "dropped charts leave their data");
+        super(StepId.CHARTS_SPARED, "the data of dropped charts is marked as kept");
     }
 
     @Override
@@ -62,27 +62,26 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
                     "kha cannot tell which data would be deleted, because " + unreadable.get(),
                     "correct the chart and apply it first; or keep that add-on and purge nothing, or uninstall it with Helm");
         }
-        return Decision.of(
-                "Helm would delete them",
-                ChartsRemoved.dropped(fleet).stream()
-                        .flatMap(last -> open
-                                ? Stream.of(
-                                        last.sparing(new Content.Later("known when the charts are rendered"), fleet))
-                                : sparing(last, fleet).stream())
-                        .toList());
+        var later = new Content.Later("known when the charts are rendered");
+        var ops = LiveObjects.together(
+                ChartsRemoved.dropped(fleet),
+                last -> open ? Optional.of(last.sparing(later, fleet)) : sparing(last, fleet));
+        return Decision.of("Helm would delete them", ops.stream().flatMap(Optional::stream).toList());
     }
 
+    /** Helm fails at a kind that the API does not serve, unless its objects are marked too. Purged manifests take their CRDs before it runs. */
     private static Optional<Op> sparing(Revision last, Fleet fleet) {
         var now = PlannedFleet.advisory(fleet);
-        var going = ChartLosses.uninstalled(last, Move.all(fleet), now).keySet();
-        var spared = ChartLosses.spared(last, now).collect(Collectors.toSet());
-        var live = ObjectName.live(
-                        last.objects()
-                                .filter(object -> !spared.contains(object))
-                                .toList(),
-                        now)
-                .keySet();
+        var objects = last.objects().filter(object -> !object.holdsData()).toList();
+        var spared = new HashSet<>(ObjectName.live(objects, now).keySet());
+        spared.removeAll(ChartsRemoved.going(last, fleet).keySet());
+        ChartLosses.spared(last, now).forEach(spared::add);
+        var served = ObjectName.paths(objects, now);
+        var purged = Purge.crdsOfManifests(now).keySet();
         return last.sparing(
-                object -> spared.contains(object) || (live.contains(object) && !going.contains(object)), fleet);
+                object -> spared.contains(object)
+                        || !served.containsKey(object)
+                        || purged.stream().anyMatch(crd -> crd.name().endsWith("." + object.group())),
+                fleet);
     }
 }

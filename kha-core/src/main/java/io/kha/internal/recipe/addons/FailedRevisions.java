@@ -3,8 +3,11 @@ package io.kha.internal.recipe.addons;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
+import io.kha.internal.model.Charts;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
@@ -15,7 +18,6 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * {@code charts/failed}: Helm knows what failed revisions have done. It removes what its last deployed revision had and the next one lacks,
  * so all that a failed one has added would stay for ever. The last failed revision's record therefore gets the objects as they are now, and
- * Helm is told to compare with that.
+ * Helm is told to compare with that. The same holds for a chart that is put back after its removal has failed.
  */
 final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
     /** The keys by which Kubernetes merges the items of its lists. An item may have several; the first one counts. */
@@ -38,14 +40,13 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var ops = new ArrayList<Op>();
-        for (var revisions : Helm.isThere(fleet) ? Revision.byRelease(fleet) : List.<List<Revision>>of()) {
-            var last = Revision.last(revisions).orElseThrow();
-            if (!last.isKept(fleet) && !last.isBase()) {
-                objects(revisions, fleet).ifPresent(manifest -> ops.add(last.asBase(manifest, fleet)));
-            }
-        }
-        return Decision.of("or Helm would not remove it when the chart no longer gives it", ops);
+        var releases = Helm.isThere(fleet) ? Revision.byRelease(fleet) : List.<List<Revision>>of();
+        var ops = LiveObjects.together(releases, revisions -> Revision.last(revisions)
+                .filter(last -> !last.isKept(fleet) && !last.isBase())
+                .flatMap(last -> objects(revisions, fleet).map(manifest -> last.asBase(manifest, fleet))));
+        return Decision.of(
+                "or Helm would not remove it when the chart no longer gives it",
+                ops.stream().flatMap(Optional::stream).toList());
     }
 
     @Override
@@ -69,7 +70,9 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
 
     /** The manifest of what a release has in the cluster after a failure; empty if it has not failed, or has nothing there. */
     static Optional<String> objects(List<Revision> revisions, Fleet fleet) {
-        var last = Revision.last(revisions).filter(it -> it.status().matches("failed|pending-.*"));
+        var last = Revision.last(revisions)
+                .filter(it -> it.status().matches("failed|pending-.*")
+                        || (it.is("uninstalling") && Charts.of(fleet.cluster()).stream().anyMatch(it::isOf)));
         if (last.isEmpty() || last.get().isBase()) {
             return last.map(Revision::manifest);
         }
@@ -92,11 +95,23 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
         live.values()
                 .removeIf(
                         it -> since == 0 && !Helm.release(it).equals(last.get().toString()));
+        boolean putBack = last.get().is("uninstalling");
         var manifest = new StringBuilder();
         versions.forEach((key, documents) -> Optional.ofNullable(live.get(newest.get(key)))
                 .map(there -> reached(there, documents))
+                .map(document -> putBack ? unmarked(document) : document)
                 .ifPresent(document -> manifest.append("---\n" + ChartValues.json(document) + "\n")));
-        return Optional.of(manifest.toString()).filter(text -> since > 0 || !text.isEmpty());
+        boolean hasSucceeded = since > 0 || (putBack && last.get().number() > 1);
+        return Optional.of(manifest.toString()).filter(text -> hasSucceeded || !text.isEmpty());
+    }
+
+    /** An upgrade would take the mark of {@link DataSpared} for the chart's, and remove it from the live object. */
+    private static JsonNode unmarked(JsonNode document) {
+        JsonNode copy = document.deepCopy();
+        if (copy.at("/metadata/annotations") instanceof ObjectNode annotations) {
+            annotations.remove("helm.sh/resource-policy");
+        }
+        return copy;
     }
 
     /** The fields that any of the versions gives. Where these differ, the object tells which of them it has got. What all give alike stays, so its removal by hand shows. */

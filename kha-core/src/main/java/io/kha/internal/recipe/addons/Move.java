@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.internal.adoption.FoundAddons;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.objects.TakenOver;
@@ -89,12 +90,14 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
             Rendering.of(chart, Rendering.Mode.CLIENT, fleet).ifPresent(found -> given.put(chart, found.objects()));
         }
         var left = new HashSet<ObjectName>();
-        given.forEach((chart, objects) -> ChartState.upgraded(chart, now)
-                .ifPresent(before ->
-                        left.addAll(ObjectName.without(before.objects().toList(), objects.keySet(), now))));
+        LiveObjects.together(given.entrySet(), each -> ChartState.upgraded(each.getKey(), now)
+                        .map(it -> ObjectName.without(it.objects().toList(), each.getValue().keySet(), now)))
+                .forEach(objects -> objects.ifPresent(left::addAll));
         var leaving = given.isEmpty() ? List.<ObjectName>of() : Lists.concat(dropped(now), left);
-        var moves = new ArrayList<Move>();
-        given.forEach((chart, objects) -> {
+        var ofCharts = LiveObjects.together(given.entrySet(), each -> {
+            var chart = each.getKey();
+            var objects = each.getValue();
+            var moves = new ArrayList<Move>();
             var moving = ObjectName.among(objects.keySet(), leaving, now);
             ObjectName.live(chart.takesOver() ? objects.keySet() : List.of(), now)
                     .forEach((object, live) -> {
@@ -117,8 +120,9 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
                     moves.add(new Move(object, chart, kept, found, ignored, done && !isOfManifests(live)));
                 }
             });
+            return moves;
         });
-        return moves;
+        return ofCharts.stream().flatMap(List::stream).toList();
     }
 
     private static boolean wasFound(ObjectName object, JsonNode live, Fleet now) {

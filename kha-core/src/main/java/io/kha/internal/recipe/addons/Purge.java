@@ -3,16 +3,17 @@ package io.kha.internal.recipe.addons;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Addon;
 import io.kha.Cluster;
 import io.kha.Problem;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.Charts;
-import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.Deletion;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
-import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.AllAddons;
+import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.ParseCache;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
@@ -24,7 +25,7 @@ import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -74,10 +75,58 @@ public final class Purge {
         return warnings;
     }
 
+    static boolean includes(String addon, Fleet fleet) {
+        return fleet.cluster().addons().purged().contains(addon);
+    }
+
+    /** The objects with data that are deleted with purged releases, each with its release's name. */
+    static Map<ObjectName, String> ofCharts(Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        var purged = new LinkedHashMap<ObjectName, String>();
+        for (var last : ChartsRemoved.dropped(fleet)) {
+            if (includes(last.name(), fleet)) {
+                var own = new ObjectName("v1", ObjectName.NAMESPACE, last.namespace(), last.namespace());
+                var claims = last.documents()
+                        .flatMap(set -> Deletion.claimsOf(set, last.namespace(), any -> true, now.seen(Fleet.API)))
+                        .map(Doc::new)
+                        .map(claim -> new ObjectName("v1", ObjectName.CLAIM, claim.namespace(), claim.name()));
+                Stream.of(last.objects(), last.definitions(), claims, Stream.of(own))
+                        .flatMap(objects -> objects)
+                        .filter(ObjectName::holdsData)
+                        .filter(it -> !it.kind().equals(ObjectName.NAMESPACE) || !isNeeded(it.name(), fleet))
+                        .forEach(object -> purged.put(object, last.name()));
+            }
+        }
+        if (!purged.isEmpty()) {
+            var wanted = objects(fleet).stream().filter(it -> !isCrd(it)); // these are refused instead
+            purged.keySet().removeAll(ObjectName.among(purged.keySet(), wanted.toList(), now));
+        }
+        return purged;
+    }
+
+    /** Whether a namespace is Kubernetes' own, the definition has something in it, or a release that is not purged leaves its data there. */
+    private static boolean isNeeded(String namespace, Fleet fleet) {
+        return namespace.equals("default")
+                || namespace.startsWith("kube-")
+                || Charts.of(fleet.cluster()).stream().map(Addon::namespace).anyMatch(namespace::equals)
+                || Revision.in(fleet, Revision.ALL).stream()
+                        .anyMatch(other -> other.namespace().equals(namespace) && !includes(other.name(), fleet))
+                || objects(fleet).stream().map(ObjectName::namespace).anyMatch(namespace::equals);
+    }
+
+    /** The CRDs of purged manifests, each with its add-on. One that moves to other manifests stays. */
+    static Map<ObjectName, String> crdsOfManifests(Fleet now) {
+        var crds = new LinkedHashMap<ObjectName, String>();
+        FoundAddons.objects(now.seen(Fleet.API))
+                .filter(noted -> includes(noted.addon(), now) && isCrd(object(noted)))
+                .forEach(noted -> crds.put(object(noted), noted.addon()));
+        crds.keySet().removeAll(ObjectName.among(crds.keySet(), objects(now), now));
+        return crds;
+    }
+
     /** Refuses to delete a CRD that an add-on which stays has too, or has objects of. */
     static Decision decision(Fleet fleet) {
-        var cluster = fleet.cluster();
-        if (cluster.addons().purged().isEmpty()) {
+        if (fleet.cluster().addons().purged().isEmpty()) {
             return Decision.satisfied();
         }
         var dropped = ChartsRemoved.dropped(fleet);
@@ -86,71 +135,45 @@ public final class Purge {
                 .flatMap(revision -> Stream.concat(revision.objects(), revision.definitions())
                         .map(object -> Map.entry(revision.name(), object)))
                 .toList();
-        var ofManifests = manifests(fleet);
-        var all = Lists.concat(ofCharts, ofManifests);
-        var lines = new ArrayList<String>();
-        for (var last : dropped) {
-            ChartsRemoved.purged(last, fleet).stream()
-                    .filter(object -> object.kind().equals(ObjectName.DEFINITION))
-                    .forEach(object -> lines.addAll(used(object.name(), last.name(), all, fleet)));
-        }
-        // A CRD that moves to other manifests stays. What manifests need of each other is checked where their objects
-        // are deleted.
-        FoundAddons.objects(fleet.seen(Fleet.API))
-                .filter(noted -> cluster.addons().purged().contains(noted.addon())
-                        && noted.kind().equals(ObjectName.DEFINITION))
-                .filter(noted -> ofManifests.stream()
-                        .noneMatch(other ->
-                                isDefinition(other.getValue(), object(noted).name())))
-                .forEach(noted -> lines.addAll(used(object(noted).name(), noted.addon(), ofCharts, fleet)));
+        // What manifests need of each other is checked where their objects are deleted.
+        var lines = Lists.concat(
+                used(ofCharts(fleet), Lists.concat(ofCharts, manifests(fleet)), fleet),
+                used(crdsOfManifests(fleet), ofCharts, fleet));
         return lines.isEmpty()
                 ? Decision.satisfied()
                 : Decision.refused(
                         "addons.purge",
-                        "a CustomResourceDefinition would be deleted with all objects of its kind, but "
-                                + String.join("; ", lines),
+                        "a CRD would be deleted with all objects of its kind, but " + String.join("; ", lines),
                         "take its add-on out of purge; or first apply a definition in which nothing else uses the kind");
     }
 
-    /** The objects of the definition's manifests as these have them, each with its owner. */
-    static Stream<Map.Entry<String, JsonNode>> documents(Cluster cluster) {
-        var texts = new TreeMap<>(Map.of(
-                "the pods' network", cluster.network().manifest().orElse(""),
-                "the cloud's controller", ClusterApi.cloudManifest(cluster)));
-        var namespaces = new HashMap<String, String>();
-        for (var given : AllAddons.manifests(cluster)) {
-            texts.put(given.name(), given.text());
-            namespaces.put(given.name(), given.namespace());
-        }
-        return texts.entrySet().stream().flatMap(text -> placed(
-                        YamlTrees.ifReadable(text.getValue()).stream().flatMap(ObjectName::unlisted),
-                        namespaces.getOrDefault(text.getKey(), "default"))
-                .map(object -> Map.entry(text.getKey(), object)));
+    /** The objects of the definition's manifests as these have them, by their owners. Manifests have their namespace as an object too. */
+    static Map<String, Map<ObjectName, JsonNode>> documents(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var all = new TreeMap<>(Map.of(
+                "the pods' network", indexed(cluster.network().manifest().orElse(""), "default", fleet),
+                "the cloud's controller", indexed(ClusterApi.cloudManifest(cluster), "default", fleet)));
+        AllAddons.manifests(cluster).forEach(it -> all.put(it.name(), indexed(it.text(), it.namespace(), fleet)));
+        return all;
     }
 
-    /** Manifests with a namespace have that as an object too. */
-    private static Stream<JsonNode> placed(Stream<JsonNode> objects, String namespace) {
-        if (namespace.equals("default")) {
-            return objects;
-        }
-        JsonNode own = JSON.valueToTree(
-                Map.of("apiVersion", "v1", "kind", ObjectName.NAMESPACE, "metadata", Map.of("name", namespace)));
-        return Stream.concat(Stream.of(own), objects.map(object -> {
-            JsonNode copy = object.deepCopy();
-            if (copy.path("metadata") instanceof ObjectNode metadata
-                    && metadata.path("namespace").asText("").isEmpty()) {
-                metadata.put("namespace", namespace);
+    private static Map<ObjectName, JsonNode> indexed(String text, String namespace, Fleet fleet) {
+        return ParseCache.get(fleet.seen(Fleet.API), List.of(Purge.class, text, namespace), text, same -> {
+            var documents = YamlTrees.ifReadable(text).stream().flatMap(ObjectName::unlisted);
+            var all = ObjectName.index(documents, namespace);
+            all.replaceAll((name, document) -> isCrd(name) ? JSON.missingNode() : document); // large, and always spared
+            if (!namespace.equals("default")) {
+                all.putIfAbsent(new ObjectName("v1", ObjectName.NAMESPACE, namespace, namespace), JSON.missingNode());
             }
-            return copy;
-        }));
+            return all;
+        });
     }
 
     /** The objects of the definition's manifests and of those that it keeps, each with its owner. */
     private static List<Map.Entry<String, ObjectName>> manifests(Fleet fleet) {
         var cluster = fleet.cluster();
         var all = new ArrayList<Map.Entry<String, ObjectName>>();
-        documents(cluster)
-                .forEach(each -> all.add(Map.entry(each.getKey(), ObjectName.of(each.getValue(), "default"))));
+        documents(fleet).forEach((addon, own) -> own.keySet().forEach(it -> all.add(Map.entry(addon, it))));
         FoundAddons.objects(PlannedFleet.advisory(fleet).seen(Fleet.API))
                 .filter(noted -> cluster.addons().kept().contains(noted.addon()))
                 .forEach(noted -> all.add(Map.entry(noted.addon(), object(noted))));
@@ -158,7 +181,7 @@ public final class Purge {
     }
 
     static List<ObjectName> objects(Fleet fleet) {
-        return manifests(fleet).stream().map(Map.Entry::getValue).toList();
+        return FleetCache.get(fleet, Purge.class, () -> manifests(fleet).stream().map(Map.Entry::getValue).toList());
     }
 
     /** Whether a namespace is an add-on's own, or has objects of its manifests. */
@@ -178,35 +201,29 @@ public final class Purge {
                 path.substring(path.lastIndexOf('/') + 1));
     }
 
-    private static boolean isDefinition(ObjectName object, String name) {
-        return object.kind().equals(ObjectName.DEFINITION) && object.name().equals(name);
+    static boolean isCrd(ObjectName object) {
+        return object.kind().equals(ObjectName.DEFINITION);
     }
 
-    /** A line if some of these objects need a CRD. Its name has the group and the plural, and the API tells the plural's kind. */
+    /** A line for each purged CRD that some of the staying objects need. */
     private static List<String> used(
-            String definition, String addon, List<Map.Entry<String, ObjectName>> objects, Fleet fleet) {
-        var group = definition.replaceFirst("^[^.]*\\.", "") + "/";
-        var lists = objects.stream()
-                .map(object -> object.getValue().apiVersion())
-                .filter(version -> version.startsWith(group))
-                .distinct()
-                .map(version -> new Read.Api("/apis/" + version))
-                .toList();
-        LiveObjects.ask(lists, fleet.seen(Fleet.API));
-        var kinds = lists.stream()
-                .flatMap(list -> ApiLists.object(fleet, list).stream())
-                .<JsonNode>flatMap(list -> Lists.stream(list.path("resources")))
-                .filter(resource -> definition.startsWith(resource.path("name").asText() + "."))
-                .map(resource -> resource.path("kind").asText())
-                .toList();
-        var users = objects.stream()
-                .filter(each -> isDefinition(each.getValue(), definition)
-                        || (each.getValue().apiVersion().startsWith(group)
-                                && kinds.contains(each.getValue().kind())))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toCollection(TreeSet::new));
-        return users.isEmpty()
-                ? List.of()
-                : List.of(definition + " of " + addon + " is used by " + String.join(", ", users));
+            Map<ObjectName, String> purged, List<Map.Entry<String, ObjectName>> staying, Fleet fleet) {
+        var users = Lists.grouped(staying, each -> {
+            var object = each.getValue();
+            return isCrd(object) ? object.name() : object.group() + "/" + object.kind();
+        });
+        var lines = new ArrayList<String>();
+        var crds = purged.keySet().stream().filter(Purge::isCrd).toList();
+        ObjectName.live(crds, fleet).forEach((crd, live) -> {
+            var kind = live.at("/spec/group").asText() + "/" + live.at("/spec/names/kind").asText();
+            var names = Stream.of(crd.name(), kind)
+                    .flatMap(key -> users.getOrDefault(key, List.of()).stream())
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            if (!names.isEmpty()) {
+                lines.add(crd.name() + " of " + purged.get(crd) + " is used by " + String.join(", ", names));
+            }
+        });
+        return lines;
     }
 }

@@ -187,7 +187,7 @@ final class Revision {
         patch.putObject("data").put("release", packed(changed));
         patch.withObject("/metadata/annotations").put(BASE, "true");
         var labels = patch.withObject("/metadata/labels").put("status", "deployed");
-        if (number() == 1) {
+        if (number() == 1 && !is("uninstalling")) {
             labels.put(UNFINISHED, "true");
         }
         var cell = new Cells.Cell<>(BASE + this, "the objects as they are", making -> Secret.of(patch.toString()));

@@ -19,6 +19,7 @@ public final class ApiKinds {
     private static final List<String> OWN = List.of(
             "v1 *Namespace *Node *PersistentVolume ConfigMap Endpoints Event LimitRange PersistentVolumeClaim Pod"
                     + " ReplicationController ResourceQuota Secret Service ServiceAccount",
+            "admissionregistration.k8s.io/v1 *MutatingWebhookConfiguration *ValidatingWebhookConfiguration",
             "apiextensions.k8s.io/v1 *CustomResourceDefinition",
             "apps/v1 ControllerRevision DaemonSet Deployment ReplicaSet StatefulSet",
             "apps/v1beta2 ControllerRevision DaemonSet Deployment ReplicaSet StatefulSet",
@@ -89,6 +90,11 @@ public final class ApiKinds {
                 .flatMap(line -> Arrays.stream(line.replace("*", "").split(" ")).skip(1))
                 .filter(kind -> plural(kind).equals(resource))
                 .findFirst();
+    }
+
+    public static boolean isServed(String kind, ApiObjects objects) {
+        return kind(plural(kind)).isPresent()
+                || defined(objects).anyMatch(it -> it.at("/spec/names/kind").asText().equals(kind));
     }
 
     public static boolean isOfNoNamespace(String kind) {

@@ -226,9 +226,14 @@ final class HelmScripts {
         }
         var last = records.get(records.size() - 1);
         if (!last.at("/metadata/labels/status").asText().equals("uninstalled")) {
-            manifest(last).stream()
+            mark(last, "uninstalling");
+            var going = manifest(last).stream()
                     .filter(object -> object.at(KEEP).isMissingNode())
-                    .forEach(object -> objects.remove(path(object)));
+                    .toList();
+            if (!going.stream().allMatch(it -> ApiKinds.isServed(it.path("kind").asText(), objects))) {
+                throw new OpFailure(1, "Error: failed to delete release: " + name);
+            }
+            going.forEach(object -> objects.remove(path(object)));
         }
         if (keepHistory) {
             mark(last, "uninstalled");

@@ -105,7 +105,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
         ObjectChanges.byHand(changes(fleet), now(fleet)).forEach((each, fields) -> {
             losses.add(ObjectChanges.loss(each.lossName(), fields, id(), ""));
             var there = Doc.object(seen, each.path()).orElseThrow();
-            losses.addAll(Dependents.scaledAway(Doc.parse(each.body()), there, seen, id()));
+            losses.addAll(ObjectUpdate.scaledAway(Doc.parse(each.body()), there, seen, id()));
         });
         return losses;
     }

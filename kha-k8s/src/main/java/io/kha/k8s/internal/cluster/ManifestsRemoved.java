@@ -1,16 +1,21 @@
 package io.kha.k8s.internal.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Addon;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Loss;
 import io.kha.internal.nodes.NetworkAgents;
+import io.kha.internal.objects.Deletion;
+import io.kha.internal.objects.Deletion.Turn;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.StepSeries;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Pods;
@@ -19,11 +24,14 @@ import io.kha.k8s.internal.objects.ManagedFields;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.step.Recipe;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,11 +45,13 @@ import java.util.stream.Stream;
 /**
  * {@code addons/objects-removed}: the objects that manifests had, and that nothing in the definition has any more, are deleted. An object
  * that does not carry kha's digest is somebody else's, and is only forgotten. One that was there before kha is given back.
+ * The webhooks and custom resources of dropped charts go in the same turns.
  */
-final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destructive {
+final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destructive, StepSeries.Linked {
     static final Set<String> SYSTEM = Set.of("default", "kube-node-lease", "kube-public", "kube-system");
 
     private final AddonObjects.Cache cache;
+    private final List<Deletion.Uninstalling> charts;
 
     /**
      * What is to be done.
@@ -49,25 +59,39 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
      * @param deleted the objects that go, as the API has them
      * @param returned the objects that stay because they are not kha's alone, as the API has them
      * @param forgotten all objects that leave the record
-     * @param left the record afterwards; empty if it stays as it is
+     * @param left the record afterwards
      * @param staying all objects that the definition has
      */
     private record Removal(
             Map<Installed, Doc> deleted,
             Map<Installed, Doc> returned,
             List<Installed> forgotten,
-            Optional<List<String>> left,
+            Collection<Installed> left,
             List<String> staying) {}
 
     ManifestsRemoved(AddonObjects.Cache cache) {
-        super(StepId.ADDONS_OBJECTS_REMOVED, "the objects that manifests have dropped are deleted", Records.ALL);
+        this(cache, List.of());
+    }
+
+    private ManifestsRemoved(AddonObjects.Cache cache, List<Deletion.Uninstalling> charts) {
+        super(StepId.ADDONS_OBJECTS_REMOVED, "the objects that add-ons have dropped are deleted", Records.ALL);
         this.cache = cache;
+        this.charts = charts;
+    }
+
+    /** A restore, or a recipe without that step, uninstalls no chart. */
+    @Override
+    public Step in(Recipe recipe, Cluster cluster) {
+        var placed = recipe.placements().stream()
+                .filter(it -> it.step() instanceof Deletion.Uninstalling && !it.where().apply(cluster).isEmpty())
+                .map(it -> (Deletion.Uninstalling) it.step());
+        return new ManifestsRemoved(cache, placed.toList());
     }
 
     private Removal removal(Seen seen, Cluster cluster) {
         var noted = Installed.in(seen);
         if (noted.isEmpty() || !cache.of(cluster).isWhole()) {
-            return new Removal(Map.of(), Map.of(), List.of(), Optional.empty(), List.of());
+            return new Removal(Map.of(), Map.of(), List.of(), List.of(), List.of());
         }
         Doc.ask(seen, cache.of(cluster).discovery());
         var wanted = cache.of(cluster).wanted(seen);
@@ -100,12 +124,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                     .ifPresent(object ->
                             (FoundObjects.includes(each.path(), object, seen) ? returned : deleted).put(each, object));
         }
-        return new Removal(
-                deleted,
-                returned,
-                dropped,
-                dropped.isEmpty() ? Optional.empty() : Optional.of(Installed.lines(left.values())),
-                staying);
+        return new Removal(deleted, returned, dropped, left.values(), staying);
     }
 
     /** An object gets the values of its copy again. Without a copy it only loses kha's digest. */
@@ -142,10 +161,10 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var removal = removal(seen, cluster);
-        if (removal.left().isEmpty()) {
-            return Decision.satisfied();
-        }
-        var turns = new TreeMap<Integer, List<Installed>>();
+        var deleted = new TreeMap<Installed, Doc>(Comparator.comparing(each -> each + " " + each.path()));
+        deleted.putAll(removal.deleted());
+        charts.forEach(step -> step.first(fleet).forEach((path, live) ->
+                deleted.put(new Installed("charts", live.path("kind").asText(), path), new Doc(live))));
         for (var each : removal.deleted().keySet()) {
             if (isNeeded(each, removal.staying(), cluster)) {
                 return Decision.refused(
@@ -162,20 +181,18 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                                 + ", which Helm could not uninstall without it",
                         "remove " + each.addon() + " from purge for this apply, and purge it in the next one");
             }
-            turns.computeIfAbsent(turn(each), turn -> new ArrayList<>()).add(each);
         }
         var ops = new ArrayList<Op>();
         // First, so that they no longer name objects that go.
         removal.returned().forEach((each, there) -> ops.addAll(returning(each, there, seen, fleet)));
-        turns.values().forEach(turn -> ops.addAll(deleting(turn, removal.deleted())));
-        ops.addAll(forgetting(removal.forgotten(), seen, fleet));
-        ops.add(Records.write(
-                ManifestsNoted.NOTE, Installed.RECORD, removal.left().get(), true, cluster));
-        var addons = removal.deleted().keySet().stream()
-                .map(Installed::addon)
-                .distinct()
-                .toList();
-        return Decision.change(
+        Stream.of(Turn.values()).forEach(turn -> ops.addAll(deleting(turn, deleted)));
+        if (!removal.forgotten().isEmpty()) {
+            ops.addAll(forgetting(removal.forgotten(), seen, fleet));
+            var lines = Installed.lines(removal.left());
+            ops.add(Records.write(ManifestsNoted.NOTE, Installed.RECORD, lines, true, cluster));
+        }
+        var addons = deleted.keySet().stream().map(Installed::addon).distinct().sorted().toList();
+        return Decision.of(
                 (addons.isEmpty()
                                 ? "kha has noted objects that are no longer its own"
                                 : "the definition has dropped objects of " + String.join(", ", addons))
@@ -207,35 +224,21 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 && staying.stream().map(Kinds::definition).anyMatch(each.name()::equals);
     }
 
-    /** Webhooks first, which fail without their pods. Then objects of other kinds than Kubernetes' own, while their operators still run. */
-    private static int turn(Installed each) {
-        if (!Kinds.isOwn(each.path())) {
-            return 1;
-        }
-        return switch (each.kind()) {
-            case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" -> 0;
-            case "PersistentVolumeClaim" -> 3;
-            case "PersistentVolume", "CustomResourceDefinition" -> 4;
-            case "Namespace" -> 5;
-            default -> 2;
-        };
-    }
-
-    /** Deletes objects, and then waits for those that take their time. */
-    private static List<Op> deleting(List<Installed> turn, Map<Installed, Doc> objects) {
-        var sorted =
-                turn.stream().sorted(Comparator.comparing(Installed::toString)).toList();
-        var ops = new ArrayList<Op>();
-        sorted.stream()
-                .filter(each -> !Pods.leaving(objects.getOrDefault(each, Doc.NOTHING)))
-                .forEach(each -> ops.add(ObjectOps.deleteWithDependents("delete " + each, each.path())));
-        for (var each : sorted) {
-            var metadata = objects.getOrDefault(each, Doc.NOTHING).at("metadata");
-            if (each.holdsData() || metadata.has("finalizers")) {
-                ops.add(Wait.gone(each + " is gone", each.path(), metadata.text("uid")));
+    /** Deletes the objects of a turn, and then waits for those that take their time. */
+    private static List<Op> deleting(Turn turn, Map<Installed, Doc> objects) {
+        var deletes = new ArrayList<Op>();
+        var waits = new ArrayList<Op>();
+        objects.forEach((each, live) -> {
+            if (Turn.of(ObjectName.of(live.node(), "")) == turn) {
+                if (!Pods.leaving(live)) {
+                    deletes.add(ObjectOps.deleteWithDependents("delete " + each, each.path(), live));
+                }
+                if (each.holdsData() || live.has("metadata", "finalizers")) {
+                    waits.add(Wait.gone(each + " is gone", each.path(), live.text("metadata", "uid")));
+                }
             }
-        }
-        return ops;
+        });
+        return Lists.concat(deletes, waits);
     }
 
     /** Nothing is deleted that a plan cannot name now. What a restore brings back is left to the next plan. */
@@ -261,15 +264,11 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 .map(each -> loss(Loss.NETWORK, each.getKey().addon(), NetworkAgents.LOST))
                 .distinct()
                 .forEach(losses::add);
-        deleted.forEach(each -> losses.add(loss(
-                Loss.OBJECT,
-                name(each),
-                each.holdsData()
-                        ? "deleted with all objects and data in it, because the add-on " + each.addon() + " is purged"
-                        : "deleted, because the definition no longer has it in the add-on " + each.addon())));
-        Dependents.goingWith(removal.deleted(), seen, id()).stream()
-                .filter(loss -> deleted.stream().noneMatch(each -> name(each).equals(loss.name())))
-                .forEach(losses::add);
+        var live = new LinkedHashMap<Installed, JsonNode>();
+        removal.deleted().forEach((each, object) -> live.put(each, object.node()));
+        losses.addAll(new Deletion(seen, id()).losses(live, each -> each.holdsData()
+                ? "because the add-on " + each.addon() + " is purged"
+                : "because the definition no longer has it in the add-on " + each.addon()));
         removal.returned().forEach((each, there) -> FoundObjects.copy(each.path(), there, seen)
                 .ifPresent(copy -> {
                     if (ManagedFields.dropped(Doc.NOTHING, there).stream()
@@ -280,7 +279,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                                 name(each),
                                 "what the add-on " + each.addon()
                                         + " has set goes back to what it was before kha took the object over"));
-                        losses.addAll(Dependents.scaledAway(copy, there, seen, id()));
+                        losses.addAll(ObjectUpdate.scaledAway(copy, there, seen, id()));
                     }
                 }));
         return losses;

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Loss;
+import io.kha.internal.objects.Deletion;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
 import io.kha.internal.objects.ObjectChanges;
@@ -22,6 +23,7 @@ import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -173,7 +175,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
                     ? List.of()
                     : List.of(Loss.of(Loss.OBJECT, Fleet.API.name(), desired.lossName(), step, what));
         }
-        var losses = new ArrayList<>(Dependents.scaledAway(wanted(), there, api, step));
+        var losses = new ArrayList<>(scaledAway(wanted(), there, api, step));
         var byHand = addon && ObjectOps.isMarked(there)
                 ? desired.changes(there).overwrittenByMarks(FieldsNoted.removed(desired, there, now()), now())
                 : List.<String>of();
@@ -181,5 +183,12 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
             losses.add(ObjectChanges.loss(desired.lossName(), byHand, step, ""));
         }
         return losses;
+    }
+
+    /** The PVCs that a StatefulSet loses by a server-side apply. */
+    static List<Loss> scaledAway(Doc wanted, Doc there, Seen api, String step) {
+        Predicate<String> removed = pointer -> ManagedFields.dropped(wanted, there).stream()
+                .anyMatch(field -> String.join("", field).equals(pointer.replace("/", "f:")));
+        return new Deletion(api, step).scaledAway(there.node(), wanted.node(), removed);
     }
 }

@@ -2,9 +2,11 @@ package io.kha.k8s.internal.objects;
 
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
+import io.kha.internal.objects.ObjectName;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Requests that change one object. */
@@ -83,6 +85,17 @@ public final class ObjectOps {
     /** Deletes an object and what it owns. By default the pods of a Job or a ReplicationController would stay. */
     public static Op.Api deleteWithDependents(String what, String path) {
         return op(what, "DELETE", path + "?propagationPolicy=Background", path, "application/json", Content.of(""));
+    }
+
+    /** The same for a live object. With a CRD, the API's lists of kinds change too. */
+    public static Op.Api deleteWithDependents(String what, String path, Doc live) {
+        var op = deleteWithDependents(what, path);
+        var makes = new LinkedHashMap<>(op.makes());
+        live.at("spec", "versions").items().stream()
+                .filter(version -> live.kind().equals(ObjectName.DEFINITION))
+                .map(version -> new Read.Api("/apis/" + live.text("spec", "group") + "/" + version.text("name")))
+                .forEach(kinds -> makes.put(kinds, Op.Unsettled.UNSETTLED));
+        return new Op.Api(what, op.method(), op.path(), op.contentType(), op.body(), makes);
     }
 
     private static Op.Api op(String what, String method, String to, String path, String type, Content body) {
