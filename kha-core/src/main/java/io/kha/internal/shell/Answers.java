@@ -83,6 +83,12 @@ final class Answers {
         return pieces.getOrDefault(read, Map.of()).get(part);
     }
 
+    /** A command that ran together with others has sections in place of files. */
+    private @Nullable Piece piece(Read.Command read, int index, String part) {
+        Section section = transcript.one("c" + index + "." + part);
+        return section == null ? piece(read, part) : new Piece(section.body());
+    }
+
     private void files() {
         var paths = new PathAnswers(transcript);
         for (var read : questions.of(Read.File.class)) {
@@ -142,10 +148,11 @@ final class Answers {
     }
 
     private void commands() {
+        int k = 0;
         for (var read : questions.of(Read.Command.class)) {
-            Piece exit = piece(read, "r");
-            Piece out = piece(read, "o");
-            Piece err = piece(read, "e");
+            Piece exit = piece(read, k, "r");
+            Piece out = piece(read, k, "o");
+            Piece err = piece(read, k++, "e");
             if (exit != null && out != null && err != null) {
                 int status = number(exit.text().strip());
                 put(read, status < 0 ? null : new CommandAnswer(status, out.text(), err.text()));

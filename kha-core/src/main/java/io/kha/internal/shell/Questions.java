@@ -11,6 +11,11 @@ import java.util.stream.Collectors;
 /** The reads of a batch, grouped by kind, so that each kind needs only one program. Immutable. */
 final class Questions {
     private static final int COMMANDS_AT_ONCE = 4;
+    private static final int BRIEF_SECONDS = 5;
+
+    /** Programs that usually answer at once. They run under one limit first, and each under its own only if they meet that. */
+    private static final Set<String> BRIEF =
+            Set.of("apt-config cat containerd date df grep id ip ls modprobe runc systemctl uname".split(" "));
 
     private final String state;
     private final Set<Read<?>> reads;
@@ -102,16 +107,25 @@ final class Questions {
         }
         script.include("reads");
         List<Read.Command> commands = of(Read.Command.class);
+        var brief = commands.stream().filter(Questions::isBrief).toList();
+        var jobs = new ArrayList<String>();
+        var again = new ArrayList<String>();
+        var together = new StringBuilder();
         for (int k = 0; k < commands.size(); k++) {
-            var words = new ArrayList<String>();
-            words.add(Integer.toString(k));
-            words.add(Names.seconds(commands.get(k).timeout()));
-            words.addAll(WithoutProxy.of(commands.get(k).argv()));
-            script.line("command_ " + Words.quote(words) + " &");
-            if ((k + 1) % COMMANDS_AT_ONCE == 0) {
-                script.line("wait");
+            var command = commands.get(k);
+            var words = Words.quote(WithoutProxy.of(command.argv()));
+            var job = "command_ " + k + " " + Names.seconds(command.timeout()) + " " + words;
+            if (brief.size() > 1 && brief.contains(command)) {
+                together.append("q " + k + " " + words + "\n");
+                again.add(job);
+            } else {
+                jobs.add(job);
             }
         }
+        if (!again.isEmpty()) {
+            jobs.add(0, "together " + BRIEF_SECONDS + " " + Words.quote(together.toString()));
+        }
+        start(script, jobs);
         call(script, "stats", paths());
         call(script, "digests", paths());
         call(
@@ -144,10 +158,25 @@ final class Questions {
             String output = Words.quote(folder(run) + "/output");
             script.line("[ ! -f " + output + " ] || tail -c 4096 " + output + " >\"$W/t" + k++ + "\"");
         }
+        if (!again.isEmpty()) {
+            script.line("wait").line("answered || {");
+            start(script, again);
+            script.line("}");
+        }
         List<Item> items = items();
         if (!items.isEmpty()) {
             script.line("wait");
             script.line("contents " + items.stream().map(Item::word).collect(Collectors.joining(" ")));
+        }
+    }
+
+    private static boolean isBrief(Read.Command command) {
+        return BRIEF.contains(command.argv().get(0)) && command.timeout().toSeconds() >= BRIEF_SECONDS;
+    }
+
+    private static void start(Script script, List<String> jobs) {
+        for (int k = 1; k <= jobs.size(); k++) {
+            script.line(jobs.get(k - 1) + (k % COMMANDS_AT_ONCE == 0 ? " & wait" : " &"));
         }
     }
 

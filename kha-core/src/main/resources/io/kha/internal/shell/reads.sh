@@ -136,17 +136,33 @@ settings() {
     [ "$#" = 0 ] || ask settings grep -a -H '' -- "$@"
 }
 
-# paths: the certificates in them. A block ends with the next line of dashes, whatever it says: what follows may be a key.
+# paths: the certificates in them. If one file is unreadable or large, each is read by itself.
 certificates() {
     for f; do
-        if absent "$f"; then
-            sec nocert "$f"
-        elif t=$(timeout 60 sed -n -e '/^-----BEGIN CERTIFICATE-----/,/^-----/p' \
-            -e '/^ *client-certificate-data: /p' -- "$f" </dev/null 2>/dev/null); then
-            sec cert "$f"
-            printf '%s\n' "$t" | head -c 262144
-        fi
+        shift
+        if absent "$f"; then sec nocert "$f"; else set -- "$@" "$f"; fi
     done
+    [ "$#" != 0 ] || return 0
+    if blocks "$@" && [ "${#t}" -le 262144 ]; then
+        printf '\n%s\n' "$t"
+    else
+        for f; do
+            ! blocks "$f" || printf '\n%s\n' "$t" | head -c 262144
+        done
+    fi
+}
+
+# files: leaves a section for each in t. A block ends with its file, or with the next line of dashes: what follows may be a key.
+blocks() {
+    k=0
+    for f; do
+        shift
+        k=$((k + 1))
+        printf '%s\n' ----- "$M cert $f" "$M" >"$W/b$k" || return
+        set -- "$@" "$W/b$k" "$f"
+    done
+    t=$(timeout 60 sed -n -e '/^-----BEGIN CERTIFICATE-----/,/^-----/p' -e '/^ *client-certificate-data: /p' \
+        -e "/^$M cert /p" -e "s/^$M\$//p" -- "$@" </dev/null 2>/dev/null)
 }
 
 # units: their state, then what configuration their processes were started with
@@ -199,6 +215,31 @@ command_() {
             { (exec "$@") </dev/null 2>&3 3>&-; echo "$?" >"$w.r"; } | { head -c 262144 >"$w.o"; exec cat >/dev/null; } 3>&-
         } 3>&1 | tail -c 4096 >"$w.e"' "$W/c$1" "$@" </dev/null >/dev/null 2>&1
     [ -s "$W/c$1.r" ] || echo 137 >"$W/c$1.r"
+}
+
+# seconds, lines of "q INDEX PROGRAM ARGUMENT..": runs them in turn under one limit of time and size, which spares each eight processes.
+together() {
+    timeout -k 2 "$1" /bin/sh -c '
+        M=$1
+        say() { printf "\n%s %s\n" "$M" "$*"; }
+        q() {
+            k=$1
+            shift
+            say "c$k.o"
+            say "c$k.e" >&2
+            (exec "$@")
+            r=$?
+            say "c$k.r"
+            echo "$r"
+        }
+        {
+            { eval "$2"; say whole; say whole >&2; } 2>&3 3>&- | head -c 262144 >"$0.o" 3>&-
+        } 3>&1 | head -c 4096 >"$0.e"' "$W/q" "$M" "$2" </dev/null >/dev/null 2>&1
+}
+
+# Prints the answers of together. Fails if they have met a limit.
+answered() {
+    [ "$(tail -q -n 1 "$W/q.o" "$W/q.e" 2>/dev/null)" = "$M whole$NL$M whole" ] && cat "$W/q.o" "$W/q.e"
 }
 
 # paths: what is in those that are regular files, in one go and each up to 1 MiB

@@ -1,0 +1,76 @@
+package io.kha.internal.shell;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.transport.Batch;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Read;
+import io.kha.transport.Watch;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Commands that share their limits answer as they do alone. */
+class BriefCommandsTest {
+    private static final Read.Command LAST = Read.command("uname");
+
+    @TempDir
+    Path folder;
+
+    private List<CommandAnswer> answers(List<String> shell, Read<?>... reads) throws Exception {
+        try (var c = new ShellConnection(Shells.host(shell), Elevation.NONE, folder + "/state")) {
+            var answers = c.execute(Batch.reading(List.of(reads)), Watch.NONE).answers();
+            return Stream.of(reads).map(read -> (CommandAnswer) answers.get(read)).toList();
+        }
+    }
+
+    private Read.Command cat(String name, String text) throws Exception {
+        return Read.command("cat", Files.writeString(folder.resolve(name), text).toString());
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.kha.internal.shell.Shells#all")
+    void oneShellStartsThemAll(List<String> shell) throws Exception {
+        var missing = Read.command("cat", folder + "/missing");
+        var all = answers(
+                shell,
+                Read.command("grep", "PPid", "/proc/self/status"),
+                cat("it's $(odd)\n*", "\na\0b"),
+                missing,
+                Read.command("echo", "alone"),
+                Read.command("grep", "^PPid", "/proc/self/status"));
+        assertTrue(all.get(0).out().startsWith("PPid"));
+        assertEquals(all.get(0), all.get(4));
+        assertEquals(new CommandAnswer(0, "\na\0b", ""), all.get(1));
+        assertEquals(answers(shell, missing).get(0), all.get(2));
+        assertEquals("alone\n", all.get(3).out());
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.kha.internal.shell.Shells#all")
+    void muchOutputOfOneTakesNothingFromTheNext(List<String> shell) throws Exception {
+        for (var large : List.of(cat("large", "x".repeat(300_000)), Read.command("cat", "/x".repeat(3000)))) {
+            assertEquals(
+                    List.of(answers(shell, large).get(0), new CommandAnswer(0, "Linux\n", "")),
+                    answers(shell, large, LAST));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void oneThatHangsTakesNothingFromTheNext() throws Exception {
+        var pipe = folder + "/pipe";
+        assertEquals(0, new ProcessBuilder("mkfifo", pipe).start().waitFor());
+        var all = answers(List.of(), new Read.Command(List.of("cat", pipe), Duration.ofSeconds(5)), LAST);
+        assertEquals(CommandAnswer.NO_TIME, all.get(0).exit());
+        assertEquals("Linux\n", all.get(1).out());
+    }
+}
