@@ -111,7 +111,11 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.15.0</version>
-        <configuration><parameters>true</parameters></configuration>
+        <configuration>
+          <parameters>true</parameters>
+          <!-- Otherwise each concatenation is linked when it first runs, which a short command notices. -->
+          <compilerArgument>-XDstringConcat=inline</compilerArgument>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.6</version>

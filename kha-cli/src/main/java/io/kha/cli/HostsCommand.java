@@ -27,6 +27,9 @@ abstract class HostsCommand extends Subcommand {
 
     @Override
     public final Integer call() throws Exception {
+        if (!isSimulated()) {
+            Ciphers.preload();
+        }
         var name = getClass().getAnnotation(Command.class).name();
         return log.during(name + (isSimulated() ? ", on simulated hosts" : ""), terminal(), this::execute);
     }

@@ -3,6 +3,7 @@ package io.kha.internal.adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.ParseCache;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
@@ -35,8 +36,9 @@ public record StaticPod(String program, JsonNode spec) {
     }
 
     public static StaticPod of(Seen master, String program) {
-        return new StaticPod(
-                program, Documents.first(master.text(file(program).path())).path("spec"));
+        var path = file(program).path();
+        JsonNode pod = ParseCache.get(master, List.of(master.host(), path), master.text(path), Documents::first);
+        return new StaticPod(program, pod.path("spec").deepCopy());
     }
 
     /** The program's container. A patch puts a further one before it. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -17,7 +18,6 @@ public record TomlText(String text) {
     private static final String ADDED = " # kha";
     private static final String WAS = " # kha, was: ";
     private static final Pattern PART = Pattern.compile("[\\w-]++|\"[^\"]*+\"|'[^']*+'");
-    private static final Pattern QUOTES = Pattern.compile("^[\"']|[\"']$");
     private static final String NAME = "((?:" + PART + ")(?:\\s*+\\.\\s*+(?:" + PART + ")){0,20})";
     private static final Pattern TABLE = Pattern.compile("\\s*\\[\\[?\\s*" + NAME + "\\s*]]?\\s*(#.*)?");
     private static final Pattern KEY =
@@ -33,11 +33,17 @@ public record TomlText(String text) {
     private static List<String> path(String name) {
         return PART.matcher(name)
                 .results()
-                .map(part -> QUOTES.matcher(part.group()).replaceAll(""))
+                .map(MatchResult::group)
+                .map(part -> part.startsWith("\"") || part.startsWith("'") ? part.substring(1, part.length() - 1) : part)
                 .toList();
     }
 
     private List<Line> parsed() {
+        return parsed("");
+    }
+
+    /** All headers, and the keys whose lines contain a word. */
+    private List<Line> parsed(String word) {
         var all = new ArrayList<Line>();
         var table = List.<String>of();
         var lines = text.lines().toList();
@@ -47,7 +53,7 @@ public record TomlText(String text) {
             if (header.matches()) {
                 table = path(header.group(1));
                 all.add(new Line(i, table, List.of(), "", ""));
-            } else if (key.matches()) {
+            } else if (lines.get(i).contains(word) && key.matches()) {
                 all.add(new Line(
                         i, table, path(key.group(2)), key.group(1), key.group(3).strip()));
             }
@@ -56,7 +62,8 @@ public record TomlText(String text) {
     }
 
     private Optional<Line> find(List<String> path) {
-        return parsed().stream().filter(line -> line.path().equals(path)).findFirst();
+        var last = path.isEmpty() ? "" : path.get(path.size() - 1);
+        return parsed(last).stream().filter(line -> line.path().equals(path)).findFirst();
     }
 
     /** A key's value as it is written, with double quotes; of an array over several lines, the first line. */

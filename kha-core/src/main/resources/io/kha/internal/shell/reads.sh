@@ -64,10 +64,12 @@ $unseen}"
 # space (those of a directory service do).
 stats() {
     missing "$@"
+    k=0 kept= # by their numbers: to set the arguments anew for each would take quadratic time
     for f; do
-        shift
-        if [ -e "$f" ] || [ -h "$f" ]; then set -- "$@" "$f"; fi
+        k=$((k + 1))
+        if [ -e "$f" ] || [ -h "$f" ]; then kept="$kept \"\${$k}\""; fi
     done
+    eval "set -- $kept"
     [ "$#" = 0 ] || {
         ask stat stat -c '%f/%u/%g/%U/%G/%s/%n' -- "$@"
         [ "$r" = 0 ] || missing "$@" # one that went away meanwhile
@@ -76,15 +78,17 @@ stats() {
 
 # paths: digests of those that are regular files, targets of those that are links
 digests() {
+    k=0 kept=
     for f; do
-        shift
+        k=$((k + 1))
         if [ -h "$f" ]; then
             sec link "$f"
             readlink -n -- "$f"
         elif [ -f "$f" ]; then
-            set -- "$@" "$f"
+            kept="$kept \"\${$k}\""
         fi
     done
+    eval "set -- $kept"
     [ "$#" = 0 ] || ask sha sums "$@"
 }
 
@@ -245,11 +249,15 @@ answered() {
 # paths: what is in those that are regular files, in one go and each up to 1 MiB
 contents() {
     printf '%s' "$P"
-    P=
+    P= k=0 kept=
     for f; do
-        shift
-        if [ -h "$f" ] || absent "$f"; then set -- "$@" "$W/n"; else set -- "$@" "$W/y" "$f"; fi
+        k=$((k + 1))
+        case $f in
+        "$W"/*) [ -f "$f" ] ;;
+        *) [ ! -h "$f" ] && ! absent "$f" ;;
+        esac && kept="$kept \"\$W/y\" \"\${$k}\"" || kept="$kept \"\$W/n\""
     done
+    eval "set -- $kept"
     timeout 120 head -q -c 1048576 -- "$@" </dev/null 2>"$W/x"
     r=$?
     sec contents-exit "$r"

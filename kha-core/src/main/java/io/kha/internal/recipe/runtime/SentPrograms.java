@@ -2,6 +2,7 @@ package io.kha.internal.recipe.runtime;
 
 import io.kha.Version;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.step.ParseCache;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -24,8 +25,12 @@ record SentPrograms(Map<String, Sent> byPath) {
     record Sent(Version version, String sha256) {}
 
     static SentPrograms of(Seen seen) {
+        return ParseCache.get(seen, SentPrograms.class, seen.text(NOTE.path()), SentPrograms::parse);
+    }
+
+    private static SentPrograms parse(String note) {
         var all = new TreeMap<String, Sent>();
-        LINE.matcher(seen.text(NOTE.path()))
+        LINE.matcher(note)
                 .results()
                 .forEach(line -> all.put(line.group(1), new Sent(Version.parse(line.group(2)), line.group(3))));
         return new SentPrograms(all);
