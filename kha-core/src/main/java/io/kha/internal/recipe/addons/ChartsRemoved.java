@@ -123,10 +123,10 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
         // delete and to spare.
         var forgetting = new ArrayList<Op>();
         for (var last : dropped) {
+            var waiting = needsOperators(last) && !hasCrds(last) ? List.of("--wait") : List.<String>of();
             var uninstall = Helm.call("uninstall", last.name(), last.namespace(), TIMEOUT)
                     .with(List.of("--ignore-not-found"))
-                    .with(skipsHooks(last, fleet) ? List.of("--no-hooks") : List.of())
-                    .with(needsOperators(last) && !hasCrds(last) ? List.of("--wait") : List.of());
+                    .with(skipsHooks(last, fleet) ? List.of("--no-hooks") : waiting);
             boolean purges = Purge.includes(last.name(), fleet);
             ops.add(Helm.ended(TIMEOUT));
             if (!last.is("deployed") && !last.is("uninstalled")) {
