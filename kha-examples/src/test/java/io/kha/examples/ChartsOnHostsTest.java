@@ -134,7 +134,7 @@ class ChartsOnHostsTest extends OnTheLab {
 
     private void oneValueChanges(String helm) throws IOException {
         var more = kong(lab).values(Files.readString(VALUES).replace("replicaCount: 1", "replicaCount: 2"));
-        says(shownAndApplied(defined(lab, helm, more)), "values change: replicaCount: 1 -> 2  (known after apply");
+        says(shownAndApplied(defined(lab, helm, more)), "values change: replicaCount: 1 -> 2\n");
         assertEquals(
                 "2",
                 persistently("-n", "gate", "get", "deployment", "gate-kong", "-o", "jsonpath={.status.readyReplicas}")

@@ -328,7 +328,7 @@ final class SampleOperations {
         try {
             Files.createDirectories(chart.resolve("templates"));
             Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: own, version: 1.0.0}");
-            Files.writeString(chart.resolve("templates/map.yaml"), map.formatted("own"));
+            Files.writeString(chart.resolve("templates/map.yaml"), map.formatted("own") + "\n---\n" + map.formatted("gone"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -338,6 +338,7 @@ final class SampleOperations {
             var path = "/api/v1/namespaces/default/configmaps/" + name + "?fieldManager=kubectl-edit";
             fleet.ask("PATCH", path, "application/merge-patch+json", "{data: {a: c}}");
         }
+        fleet.ask("DELETE", "/api/v1/namespaces/default/configmaps/gone", "", "");
         var issuer =
                 Manifests.of("issuer", "{apiVersion: certs.example/v1, kind: ClusterIssuer, metadata: {name: own}}");
         add(kha.plan(cluster.with(c -> c.addons(helm.install(Lists.with(addons, issuer))))));

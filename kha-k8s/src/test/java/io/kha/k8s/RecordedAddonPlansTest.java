@@ -23,6 +23,8 @@ class RecordedAddonPlansTest extends WithRecordedPlans {
                 spec: {containers: [{name: web, image: "registry.example.org/web:1"}]}
             """;
 
+    private static final String MAP = "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}, data: {a: b}}";
+
     private Chart chart(String name, String template) {
         write(name + "/Chart.yaml", "{apiVersion: v2, name: " + name + ", version: 1.0.0}");
         write(name + "/templates/objects.yaml", template);
@@ -36,7 +38,7 @@ class RecordedAddonPlansTest extends WithRecordedPlans {
     @Test
     void chartsAndManifests() {
         running(c -> {});
-        var shop = chart("shop", "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}}")
+        var shop = chart("shop", "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}}\n---\n" + MAP)
                 .namespace("shop");
         change("installed", c -> c.addons(helm().install(List.of(shop, Manifests.of("web", WEB))))
                 .dns(d -> d.replicas(3)));
@@ -65,6 +67,7 @@ class RecordedAddonPlansTest extends WithRecordedPlans {
         patch(
                 "/apis/apps/v1/namespaces/default/deployments/web?fieldManager=kubectl-edit",
                 "{spec: {template: {spec: {containers: [{name: web, image: other}]}}}}");
+        patch("/api/v1/namespaces/shop/configmaps/map?fieldManager=kubectl-edit", "{data: {a: c}}");
         delete("/api/v1/namespaces/shop/persistentvolumeclaims/data");
         change("changed by hand", c -> {});
         patch("/api/v1/namespaces/shop/secrets/sh.helm.release.v1.shop.v1", "{metadata: {labels: {status: failed}}}");

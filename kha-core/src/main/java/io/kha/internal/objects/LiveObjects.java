@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Looks objects of any kind up in the API, and follows their owners. What the API does not answer is an {@link UnknownRead}. */
 public record LiveObjects(Seen api) {
@@ -47,6 +48,26 @@ public record LiveObjects(Seen api) {
     /** Those of the objects that exist. Takes two rounds of reads, however many they are. */
     public Map<ObjectName, JsonNode> of(Collection<ObjectName> names) {
         return at(paths(names));
+    }
+
+    /** Those of the objects that do not exist, also those that have gone with their CRD. */
+    public List<ObjectName> missing(List<ObjectName> names) {
+        var paths = paths(names);
+        var found = at(paths);
+        Predicate<ObjectName> gone = it -> paths.containsKey(it) ? !found.containsKey(it) : lacksCrd(it);
+        together(names, gone::test);
+        return names.stream().filter(gone).toList();
+    }
+
+    /** If only its version is no longer served, an object lives on in another. */
+    private boolean lacksCrd(ObjectName name) {
+        if (ObjectChanges.isBuiltIn(name.apiVersion()) || name.name().isEmpty()) {
+            return false;
+        }
+        var others = answers(List.of(new Read.Api("/apis/" + escaped(name.group())))).values().stream()
+                .flatMap(group -> group.findValuesAsText("groupVersion").stream())
+                .map(version -> new ObjectName(version, name.kind(), name.namespace(), name.name()));
+        return paths(others.toList()).isEmpty();
     }
 
     /** The same for objects whose {@link #paths} are known. */

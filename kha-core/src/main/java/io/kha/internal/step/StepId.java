@@ -134,6 +134,7 @@ public enum StepId {
 
     // Each add-on has steps of its own: see ofAddon.
     CHART("chart"), CHART_OBJECTS("chart-objects"), CHART_READY("chart-ready"), CHART_RENDERED("chart-rendered"),
+    CHART_REPAIRED("chart-repaired"),
     MANIFESTS("manifests"), MANIFESTS_KINDS("manifests-kinds"), MANIFESTS_OBJECTS("manifests-objects"),
     MANIFESTS_READY("manifests-ready"),
 

@@ -222,8 +222,11 @@
   steps: [charts/failed]
   ops: [patch */secrets/sh.helm.release.*]
 - why: these are only kha's copies of a chart, its values and its rendering
-  steps: [charts/helm, charts/rendered, chart-rendered, chart]
+  steps: [charts/helm, charts/rendered, chart-rendered, chart-repaired, chart]
   ops: [run rm -rf /run/kha/charts, script helm-index, script helm-render, remove /run/kha/rendered/*]
+- why: only objects that are missing are made
+  steps: [chart-repaired]
+  ops: [script helm-repair]
 - why: objects that a chart of the definition gives only get marks that keep them from being deleted
   steps: [charts/objects-moved]
   ops: [script helm-objects]

@@ -156,7 +156,7 @@ public final class AddonRecipe {
 
     private static List<Placement> beforeNodes(Cluster cluster, @Nullable ClusterApi api) {
         return AllAddons.beforeNodes(cluster).stream()
-                .flatMap(addon -> steps(addon, api).limit(2))
+                .flatMap(addon -> steps(addon, api).limit(making(addon)))
                 .toList();
     }
 
@@ -165,18 +165,24 @@ public final class AddonRecipe {
         var first = AllAddons.beforeNodes(cluster);
         return Stream.of(
                         first.stream()
-                                .flatMap(addon -> steps(addon, api).skip(2).limit(1)),
+                                .flatMap(addon -> steps(addon, api).skip(making(addon)).limit(1)),
                         ofNetwork.stream().limit(1),
-                        first.stream().flatMap(addon -> steps(addon, api).skip(3)),
+                        first.stream().flatMap(addon -> steps(addon, api).skip(making(addon) + 1L)),
                         ofNetwork.stream().skip(1),
                         cluster.addons().all().stream().flatMap(addon -> steps(addon, api)))
                 .flatMap(some -> some)
                 .toList();
     }
 
+    /** How many of an add-on's steps make its objects. */
+    private static int making(Addon addon) {
+        return addon instanceof Chart ? 3 : 2;
+    }
+
     private static Stream<Placement> steps(Addon addon, @Nullable ClusterApi api) {
         if (api != null && addon instanceof Chart chart) {
             return Stream.of(
+                    Placement.on(Cluster::masters, new ChartRepaired(chart)),
                     Placement.on(Cluster::masters, new ChartRendered(chart)),
                     Placement.on(Cluster::masters, new ChartInstalled(chart, false)),
                     Placement.onApi(new ChartObjects(chart)),

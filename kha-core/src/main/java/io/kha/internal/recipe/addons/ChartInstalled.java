@@ -3,8 +3,7 @@ package io.kha.internal.recipe.addons;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.adoption.FoundAddons;
-import io.kha.internal.model.Charts;
-import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.step.Destructive;
@@ -13,6 +12,7 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -20,8 +20,11 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code chart/NAME}: a release has the definition's chart and values. One master runs Helm. */
@@ -61,43 +64,55 @@ final class ChartInstalled extends NamedStep implements Destructive {
 
     /** An apply renders the chart only after it has held its plan against what is lost, so that is done once more here. */
     private Optional<Decision> refusal(Fleet fleet) {
-        if (Rendering.of(chart, Rendering.Mode.SERVER, fleet).isEmpty()
-                && ChartState.upgraded(chart, fleet).isPresent()) {
+        var rendering = Rendering.of(chart, Rendering.Mode.SERVER, fleet);
+        var before = ChartState.upgraded(chart, fleet);
+        var now = PlannedFleet.advisory(fleet);
+        if (before.isEmpty()) {
+            return stop(unnamed(fleet));
+        }
+        if (rendering.isEmpty()) {
             return Optional.of(Decision.refused(
                     "addons",
                     "the chart " + chart.name() + " is not rendered, so kha cannot tell what its upgrade deletes",
                     "plan again, with the step " + StepId.CHART_RENDERED.ofAddon(chart.name()) + " in the recipe"));
         }
-        var now = PlannedFleet.advisory(fleet);
-        var impossible = Rendering.of(chart, Rendering.Mode.SERVER, fleet).stream()
-                .flatMap(rendering -> ChartObjects.changes(chart, rendering.objects(), now).entrySet().stream())
-                .flatMap(it -> it
-                        .getValue()
-                        .dryRun()
-                        .flatMap(run -> run.refusal(chart.name(), it.getKey().toString(), now.seen(Fleet.API)))
-                        .stream())
-                .findFirst()
-                .or(() -> ChartKinds.refusal(chart, fleet));
-        if (impossible.isPresent()) {
-            return impossible;
+        return impossible(rendering.get(), now)
+                .or(() -> ChartKinds.refusal(rendering.get(), before.get(), now))
+                .or(() -> stop(Lists.concat(FleetCache.forRun(fleet, ChartInstalled.class, () -> unnamedOfAll(fleet)), unnamed(fleet))));
+    }
+
+    /** What the API would refuse now. A hook may delete or migrate it first, and then only Helm can tell. */
+    private Optional<Decision> impossible(Rendering rendering, Fleet now) {
+        if (!Rendering.hooks(rendering.hooks().stream(), "pre-upgrade").isEmpty()) {
+            return Optional.empty();
         }
-        var losses = lost(now);
-        var named = named(losses, fleet);
-        var unnamed = losses.stream()
-                .filter(loss -> named.stream()
-                        .noneMatch(
-                                it -> it.kind().equals(loss.kind()) && it.name().equals(loss.name())))
-                .map(Loss::name)
+        var api = now.seen(Fleet.API);
+        var objects = LiveObjects.together(ChartObjects.compared(chart, rendering.objects(), now).entrySet(),
+                it -> it.getValue().dryRun().flatMap(run -> run.refusal(chart.name(), it.getKey().toString(), api)));
+        var crds = ChartKinds.all(rendering, now).stream().map(it -> it.refusal(chart.name(), "chart"));
+        return Stream.concat(objects.stream(), crds).flatMap(Optional::stream).findFirst();
+    }
+
+    /** The first upgrade of an apply asks for all, so that one stop is enough. A chart that cannot tell yet does so in its turn. */
+    private List<String> unnamedOfAll(Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        var rendered = ChartState.due(now).stream()
+                .filter(each -> Rendering.of(each, Rendering.Mode.CLIENT, now).isPresent() && !restoring)
                 .toList();
-        return unnamed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        Decision.refused(
-                                "addons",
-                                "Helm has not run for the chart " + chart.name()
-                                        + ", because that would delete what the plan did not name: "
-                                        + String.join(", ", unnamed),
-                                "check that the chart and its values are whole; if they are, plan again: the new plan lists this among what it destroys"));
+        return LiveObjects.together(rendered, each -> Known.asked(() -> new ChartInstalled(each, false).unnamed(fleet)))
+                .stream().flatMap(names -> names.orElse(List.of()).stream()).toList();
+    }
+
+    private List<String> unnamed(Fleet fleet) {
+        var losses = lost(PlannedFleet.advisory(fleet));
+        var named = named(losses, fleet).stream().map(it -> it.kind() + it.name()).collect(Collectors.toSet());
+        return losses.stream().filter(it -> !named.contains(it.kind() + it.name())).map(Loss::name).toList();
+    }
+
+    private Optional<Decision> stop(List<String> unnamed) {
+        var what = "Helm has not run for the chart " + chart.name() + ", because the upgrade would delete what the plan did not name: " + String.join(", ", new LinkedHashSet<>(unnamed));
+        var remedy = "check that the charts and their values are whole; if they are, plan again: the new plan lists this among what it destroys";
+        return unnamed.isEmpty() ? Optional.empty() : Optional.of(Decision.refused("addons", what, remedy));
     }
 
     private List<Loss> lost(Fleet now) {
@@ -164,7 +179,21 @@ final class ChartInstalled extends NamedStep implements Destructive {
         var found = deployed.stream().flatMap(revision -> revision.objectsBeforeKha(PlannedFleet.advisory(fleet)));
         var prepared = Lists.concat(Helm.objects("delete", hooks), Helm.objects("keep", data, found.toList()));
         var values = ChartState.deployed(revisions).isEmpty() ? ChartState.values(chart, fleet) : "";
-        return Decision.change(reason + unknown.orElse("") + values, Lists.concat(prepared, installed(seen, fleet)));
+        return Decision.change(reason + unknown.orElse("") + details(PlannedFleet.advisory(fleet)) + values, Lists.concat(prepared, installed(seen, fleet)));
+    }
+
+    /** The objects that an upgrade changes, if it is rendered, and its hooks. */
+    private String details(Fleet now) {
+        var lines = new ArrayList<String>();
+        ChartState.upgraded(chart, now).ifPresent(before -> {
+            var rendering = Rendering.of(chart, Rendering.Mode.EARLY, now);
+            rendering.ifPresent(it -> lines.addAll(it.changes(before, now)));
+            var hooks = Rendering.hooks(rendering.map(it -> it.hooks().stream()).orElseGet(before::hooks), "-upgrade");
+            if (!hooks.isEmpty()) {
+                lines.add("kha cannot tell what its upgrade hooks do" + (rendering.isPresent() ? ": " : "; the last revision has ") + Lists.few(hooks));
+            }
+        });
+        return lines.stream().map(line -> Shown.BREAK + Shown.plain(line)).collect(Collectors.joining());
     }
 
     @Override
@@ -189,10 +218,9 @@ final class ChartInstalled extends NamedStep implements Destructive {
                         "--install", "--create-namespace", "--reset-values", "--labels=" + FoundAddons.OURS + "=true"))
                 .with(List.of("--description=" + ChartState.description(chart, fleet)))
                 .with(files.values());
-        boolean nodesNeedIt = Charts.beforeNodes(fleet.cluster()).contains(chart);
         var ops = Lists.with(
                 Lists.concat(files.ops(), ChartKinds.ops(chart, fleet)),
-                call.detached(Helm.limit(chart.timeout()), nodesNeedIt ? ApiLists.DISTURBED : ApiLists.LEASES));
+                call.detached(Helm.limit(chart.timeout()), Helm.disturbed(chart, fleet)));
         return Lists.concat(ops, unrendered(seen));
     }
 

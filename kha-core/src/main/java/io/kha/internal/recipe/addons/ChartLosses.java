@@ -7,6 +7,7 @@ import io.kha.internal.objects.Deletion;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -64,14 +65,15 @@ final class ChartLosses {
                         "the upgrade may delete objects that kha does not know, because " + why)));
         var rendering = ChartState.difference(chart, now).isEmpty()
                 ? Optional.<Rendering>empty()
-                : Rendering.of(chart, before.isPresent() ? Rendering.Mode.SERVER : Rendering.Mode.CLIENT, now);
+                : Rendering.of(chart, before.isPresent() ? Rendering.Mode.EARLY : Rendering.Mode.CLIENT, now);
         // A definition that goes back to the deployed revision after a failure gives that one's objects.
         var known = rendering.map(Rendering::objects).or(() -> ChartState.deployed(Revision.of(chart, now))
                 .filter(deployed -> before.isPresent()
                         && ChartState.changes(deployed, chart, now).isEmpty())
                 .map(Revision::byObject));
         before.ifPresent(revision -> losses.addAll(byHand(chart, revision, known, step, now)));
-        rendering.ifPresent(it -> losses.addAll(ChartKinds.losses(chart, step, now)));
+        var crds = rendering.map(it -> ChartKinds.all(it, now)).orElse(List.of());
+        LiveObjects.together(crds, it -> it.losses("the chart " + chart.name(), step)).forEach(losses::addAll);
         if (known.isEmpty()) {
             return losses;
         }
@@ -81,6 +83,11 @@ final class ChartLosses {
             var going =
                     ObjectName.live(ObjectName.without(before.get().objects().toList(), staying, now), now);
             going.values().removeIf(Helm::keeps);
+            if (!going.isEmpty() && rendering.filter(it -> it.mode() == Rendering.Mode.EARLY).isPresent()) {
+                // What moves into another chart may not be marked as kept yet.
+                var moving = FleetCache.get(now, Move.class, () -> Move.all(now)).stream().map(Move::object).toList();
+                going.keySet().removeAll(ObjectName.among(going.keySet(), moving, now));
+            }
             var owned = claims(going.values(), step, now);
             going.entrySet().removeIf(each -> each.getKey().kind().equals("Job") && hasEnded(each.getValue()));
             going.forEach((object, live) -> losses.add(loss(
@@ -116,9 +123,8 @@ final class ChartLosses {
         given.ifPresent(objects -> {
             var earlier = Map.copyOf(fields);
             fields.clear();
-            ChartObjects.changes(chart, objects, now)
-                    .forEach((object, it) -> fields.put(
-                            object, it.overwritten(earlier.getOrDefault(object, List.of()), now.seen(Fleet.API))));
+            LiveObjects.together(ChartObjects.compared(chart, objects, now).entrySet(), it -> Map.entry(it.getKey(), it.getValue().overwritten(earlier.getOrDefault(it.getKey(), List.of()), now.seen(Fleet.API))))
+                    .forEach(it -> fields.put(it.getKey(), it.getValue()));
         });
         var unless = given.isPresent() ? "" : "the chart now gives the same";
         return fields.entrySet().stream()

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.addons;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.Secret;
@@ -33,8 +32,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * {@code chart-objects/NAME}: the objects of a release are as its revision has them. They come from Helm's record, so no hook runs and no
- * value is drawn anew.
+ * {@code chart-objects/NAME}: the objects of a release are as its revision has them. The values come from Helm's record, so no hook runs and
+ * none is drawn anew.
  */
 final class ChartObjects extends NamedStep implements MaintenanceStep, Destructive {
     private static final String SURPLUS = "has keys that the chart no longer gives";
@@ -47,7 +46,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
     }
 
     /** How those of these objects differ that are in the cluster and the release's. */
-    static Map<ObjectName, ObjectChanges> changes(Chart chart, Map<ObjectName, JsonNode> given, Fleet now) {
+    static Map<ObjectName, ObjectChanges> compared(Chart chart, Map<ObjectName, JsonNode> given, Fleet now) {
         var paths = ObjectName.paths(given.keySet(), now);
         var all = new LinkedHashMap<ObjectName, ObjectChanges>();
         ObjectName.live(given.keySet(), now).forEach((object, live) -> {
@@ -56,13 +55,14 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
                 all.put(object, new ObjectChanges(path, Objects.requireNonNull(given.get(object)), live));
             }
         });
-        ObjectChanges.ask(all.values(), now.seen(Fleet.API));
         return all;
     }
 
     static Map<ObjectName, ObjectChanges> changes(Chart chart, Revision revision, Fleet now) {
         var key = List.of(ChartObjects.class, revision);
-        return FleetCache.get(now, key, () -> changes(chart, revision.byObject(), now));
+        var all = FleetCache.get(now, key, () -> compared(chart, revision.byObject(), now));
+        ObjectChanges.ask(all.values(), now.seen(Fleet.API));
+        return all;
     }
 
     /** The fields that were changed by hand, by their objects. */
@@ -76,17 +76,8 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
         return List.copyOf(all.keySet());
     }
 
-    /** With their paths. Jobs and pods end, and may be deleted then. */
-    private static Map<ObjectName, String> missing(Revision revision, Fleet now) {
-        var lasting =
-                revision.objects().filter(it -> !it.kind().matches("Job|Pod")).toList();
-        var paths = ObjectName.paths(lasting, now);
-        paths.keySet().removeAll(ObjectName.live(lasting, now).keySet());
-        return paths;
-    }
-
     /** The revision that is as defined; empty if Helm has to run, which changes the objects itself. */
-    private static Optional<Revision> settled(Chart chart, Fleet fleet) {
+    static Optional<Revision> settled(Chart chart, Fleet fleet) {
         return ChartState.deployed(Revision.of(chart, fleet))
                 .filter(revision -> ChartState.difference(chart, fleet).isEmpty());
     }
@@ -94,7 +85,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
     static boolean areOnlyChangedByHand(Chart chart, Fleet now) {
         return settled(chart, now)
                 .filter(it ->
-                        missing(it, now).isEmpty() && !byHand(chart, it, now).isEmpty())
+                        ChartRepaired.lines(chart, now).isEmpty() && !byHand(chart, it, now).isEmpty())
                 .isPresent();
     }
 
@@ -103,7 +94,6 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
         var lines = new ArrayList<String>();
         settled(chart, fleet).ifPresent(revision -> {
             var now = PlannedFleet.advisory(fleet);
-            missing(revision, now).keySet().forEach(object -> lines.add(object + " is missing"));
             surplus(chart, revision, now).forEach(object -> lines.add(object + " " + SURPLUS));
             byHand(chart, revision, now)
                     .forEach((object, fields) -> lines.add(object + " was changed by hand in " + Lists.few(fields)));
@@ -137,12 +127,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
         }
         var now = PlannedFleet.advisory(fleet);
         var revision = settled(chart, fleet).orElseThrow();
-        var given = revision.byObject();
         var ops = new ArrayList<Op>();
-        missing(revision, now).forEach((object, path) -> {
-            var body = marked(Objects.requireNonNull(given.get(object)));
-            ops.add(op("make " + object + " again", "POST", path, "application/json", body, fleet));
-        });
         changes(chart, revision, now).forEach((object, it) -> {
             if (it.hasSurplusKeys() || !it.byHand(now.seen(Fleet.API)).isEmpty()) {
                 ops.add(mend(object, it, it.takingBack(now.seen(Fleet.API)), fleet));
@@ -166,31 +151,14 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
         return Decision.of("only if Helm leaves them different from the chart's", ops);
     }
 
-    private static Op mend(ObjectName object, ObjectChanges changes, String body, Fleet fleet) {
-        return op(
-                "give " + object + " the chart's values", "PATCH", changes.path(), changes.contentType(), body, fleet);
-    }
-
-    private String marked(JsonNode document) {
-        ObjectNode object = document.deepCopy();
-        var metadata = object.withObject("/metadata");
-        metadata.remove("namespace");
-        metadata.properties().removeIf(field -> field.getValue().isNull());
-        metadata.withObject("/labels").put("app.kubernetes.io/managed-by", "Helm");
-        metadata.withObject("/annotations")
-                .put("meta.helm.sh/release-name", chart.name())
-                .put("meta.helm.sh/release-namespace", chart.namespace());
-        return object.toString();
-    }
-
     /** Any object of a chart may have secret values, so a plan has no digest of it. */
-    private static Op op(String what, String method, String path, String type, String body, Fleet fleet) {
-        var makes = new HashMap<Read<?>, Object>(Map.of(new Read.Api(path), Op.Unsettled.UNSETTLED));
+    private static Op mend(ObjectName object, ObjectChanges changes, String body, Fleet fleet) {
+        var what = "give " + object + " the chart's values";
+        var makes = new HashMap<Read<?>, Object>(Map.of(new Read.Api(changes.path()), Op.Unsettled.UNSETTLED));
         ChartReady.workloadLists().forEach(list -> makes.put(list, Op.Unsettled.UNSETTLED));
         var cell = new Cells.Cell<>(what, "as Helm has recorded it", making -> Secret.of(body));
-        var to = method.equals("POST") ? path.substring(0, path.lastIndexOf('/')) : path;
-        return new Op.Api(
-                what, method, to + "?fieldManager=helm", type, fleet.cells().content(cell, Content::of), makes);
+        var content = fleet.cells().content(cell, Content::of);
+        return new Op.Api(what, "PATCH", changes.path() + "?fieldManager=helm", changes.contentType(), content, makes);
     }
 
     /** What a restore brings back is left to the next plan. */

@@ -56,9 +56,9 @@ final class ChartRendered extends NamedStep implements MaintenanceStep {
         return Decision.of(
                 exists ? WHY : PODS,
                 Lists.concat(
-                        exists ? Rendering.ops(chart, Rendering.Mode.SERVER, seen, fleet) : List.<Op>of(),
+                        exists ? Rendering.ops(chart, "server", seen, fleet) : List.<Op>of(),
                         RefusedPods.arePossible(chart, fleet)
-                                ? Rendering.ops(chart, Rendering.Mode.TRY, seen, fleet)
+                                ? Rendering.ops(chart, "try", seen, fleet)
                                 : List.<Op>of()));
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -69,6 +70,7 @@ final class ChartState {
 
     /** The charts for which Helm has to run. */
     static List<Chart> due(Fleet fleet) {
+        LiveObjects.together(Charts.of(fleet.cluster()), chart -> difference(chart, fleet));
         return Charts.of(fleet.cluster()).stream()
                 .filter(chart -> difference(chart, fleet).isPresent())
                 .toList();
@@ -112,16 +114,7 @@ final class ChartState {
         }
         deployed(revisions).ifPresent(deployed -> reasons.addAll(changes(deployed, chart, fleet, withValues)));
         if (reasons.isEmpty()) {
-            ChartReady.missing(last.get(), fleet).forEach(workload -> reasons.add(workload + " is missing"));
-            reasons.addAll(FleetCache.get(
-                    fleet,
-                    List.of(ChartKinds.class, chart.name()),
-                    () -> ChartKinds.outdated(chart, last.get().definitionDocuments(), fleet).stream()
-                            .filter(kind ->
-                                    kind.refused().isEmpty()) // the next upgrade tells, and other applies can go on
-                            .map(kind -> "the CRD " + kind.name()
-                                    + (kind.live().isMissingNode() ? " is missing" : " is not the chart's"))
-                            .toList()));
+            reasons.addAll(FleetCache.get(fleet, List.of(ChartKinds.class, chart.name()), () -> ChartKinds.differences(chart, last.get(), fleet)));
         }
         return Optional.of(String.join("; ", reasons)).filter(words -> !words.isEmpty());
     }

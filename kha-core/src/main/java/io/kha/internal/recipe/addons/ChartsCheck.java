@@ -20,6 +20,8 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** {@code addons/charts}: each chart's release is as defined, and its workloads have their pods. */
 public final class ChartsCheck extends NamedCheck {
@@ -48,6 +50,7 @@ public final class ChartsCheck extends NamedCheck {
                 ChartState.difference(chart, fleet, false)
                         .map(what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy))
                         .ifPresent(findings::add);
+                ChartRepaired.lines(chart, fleet).forEach(what -> findings.add(whole ? warning("", about + what, remedy) : error("", about + what, remedy)));
                 Known.asked(() -> ChartObjects.lines(chart, fleet))
                         .orElse(List.of())
                         .forEach(what -> findings.add(warning(
@@ -80,22 +83,10 @@ public final class ChartsCheck extends NamedCheck {
 
     /** Each chart's objects and kinds take three rounds of reads, which all of them share. */
     private static void askTogether(Fleet fleet) {
-        var unasked = new ArrayList<Read<?>>();
-        for (var chart : Charts.of(fleet.cluster())) {
-            List<Runnable> parts = List.of(
-                    () -> ChartState.difference(chart, fleet), () -> ChartState.deployed(Revision.of(chart, fleet))
-                            .ifPresent(revision -> ChartObjects.changes(chart, revision, fleet)));
-            for (var part : parts) {
-                try {
-                    part.run();
-                } catch (UnknownRead u) {
-                    if (u.why() == UnknownRead.Why.UNASKED) { // the findings tell of others
-                        unasked.addAll(u.reads());
-                    }
-                }
-            }
-        }
-        LiveObjects.ask(unasked, fleet.seen(Fleet.API));
+        var parts = Charts.of(fleet.cluster()).stream().flatMap(chart -> Stream.<Supplier<Object>>of(
+                () -> ChartRepaired.lines(chart, fleet),
+                () -> ChartState.deployed(Revision.of(chart, fleet)).map(it -> ChartObjects.changes(chart, it, fleet))));
+        LiveObjects.together(parts.toList(), Known::asked); // the findings tell of reads that fail
     }
 
     /** The objects that cannot be compared. One that cannot be read must not hide the findings that tell why. */

@@ -64,15 +64,8 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
 
     /** Whether custom resources are left to Helm: a pre-delete hook may need them, or refuse their deletion. */
     private static boolean needsOperators(Revision last) {
-        return !hooks(last, "pre-delete").isEmpty()
+        return !Rendering.hooks(last.hooks(), "pre-delete").isEmpty()
                 && last.objects().anyMatch(object -> Turn.of(object) == Turn.CUSTOM_RESOURCES);
-    }
-
-    private static List<String> hooks(Revision last, String event) {
-        return last.hooks()
-                .filter(it -> it.at("/metadata/annotations/helm.sh~1hook").asText().contains(event))
-                .map(it -> it.path("kind").asText() + "/" + ApiLists.name(it))
-                .toList();
     }
 
     /** The objects that go when a release is uninstalled, as the API has them. */
@@ -198,7 +191,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
     }
 
     private static String fateOfData(Revision last, Fleet fleet) {
-        var hooks = hooks(last, "-delete");
+        var hooks = Rendering.hooks(last.hooks(), "-delete");
         if (!hooks.isEmpty() && !skipsHooks(last, fleet)) {
             return "; kha cannot tell what its delete hooks do: " + String.join(", ", hooks);
         }

@@ -9,12 +9,14 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.List;
 
-/** {@code charts/rendered}: if objects may move into charts, it is known which objects these give, before anything is deleted. */
+/** {@code charts/rendered}: if several charts change, or objects may move into one, it is known which objects these give, before anything is deleted. */
 final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
-    private static final String WHY = "objects of other add-ons may move into them";
+    private static final String WHY = "to know what they delete, and which objects move into them";
 
     private final boolean inRestore;
 
@@ -30,12 +32,16 @@ final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
             return Decision.satisfied();
         }
         var now = inRestore ? fleet : PlannedFleet.advisory(fleet);
-        return Decision.of(
-                WHY,
-                Move.rendering(now).map(mode -> inRestore ? Rendering.Mode.TRY : mode).stream()
-                        .flatMap(mode -> ChartState.due(now).stream()
-                                .flatMap(chart -> Rendering.needed(chart, mode, seen, fleet).stream()))
-                        .toList());
+        var ops = new ArrayList<Op>();
+        Move.rendering(now).map(mode -> inRestore ? Rendering.Mode.TRY : mode).ifPresent(mode -> {
+            for (var chart : ChartState.due(now)) {
+                if (Rendering.of(chart, mode, fleet).isEmpty()) {
+                    boolean early = !inRestore && ChartState.upgraded(chart, now).isPresent();
+                    ops.addAll(Rendering.ops(chart, mode.word() + (early ? "-early" : ""), seen, fleet));
+                }
+            }
+        });
+        return Decision.of(WHY, ops);
     }
 
     /** Without the API, an ordinary plan deletes nothing either. */
@@ -45,7 +51,7 @@ final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
                 WHY,
                 Charts.of(fleet.cluster()).stream()
                         .filter(chart -> inRestore)
-                        .flatMap(chart -> Rendering.ops(chart, Rendering.Mode.TRY, seen, fleet).stream())
+                        .flatMap(chart -> Rendering.ops(chart, "try", seen, fleet).stream())
                         .toList());
     }
 }

@@ -3,16 +3,24 @@ package io.kha.internal.recipe.addons;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Host;
+import io.kha.internal.model.ChartValues;
+import io.kha.internal.model.Charts;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.util.Lists;
+import io.kha.step.Cells;
 import io.kha.step.Fleet;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The Helm program on a master. Only one runs there at a time, and outlives the connection. */
@@ -41,6 +49,11 @@ final class Helm {
                 Duration.ofSeconds(1));
     }
 
+    /** What a plan no longer knows once a chart's objects have changed. */
+    static Map<Read<?>, Object> disturbed(Chart chart, Fleet fleet) {
+        return Charts.beforeNodes(fleet.cluster()).contains(chart) ? ApiLists.DISTURBED : ApiLists.LEASES;
+    }
+
     /** The limit of a call. Helm's timeout is for each hook. */
     static Duration limit(Duration timeout) {
         return timeout.multipliedBy(3).plusMinutes(5);
@@ -65,6 +78,13 @@ final class Helm {
                 ? List.of()
                 : List.of(objects("give", Lists.concat(List.of(to.namespace() + "/" + to.name()), names))
                         .partOf(anyObjects("give")));
+    }
+
+    /** Writes objects into a file for kubectl. A plan has no digest of them, and the cell is empty so that the run does not keep them. */
+    static Op documents(String file, String what, List<JsonNode> all, Function<String, Content> form, Fleet fleet) {
+        var texts = all.stream().map(it -> "---\n" + ChartValues.json(it) + "\n");
+        var cell = new Cells.Cell<>(file, what, making -> "");
+        return NeededOps.written(file, "0600", fleet.cells().content(cell, any -> form.apply(texts.collect(Collectors.joining()))));
     }
 
     /** The release that an object belongs to, as {@code namespace/name}; only the slash if there is none. */

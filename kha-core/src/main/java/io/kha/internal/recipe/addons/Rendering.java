@@ -5,12 +5,17 @@ import io.kha.Chart;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Secret;
+import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
+import io.kha.internal.objects.CrdChange;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.step.ParseCache;
+import io.kha.internal.util.LazySchemas;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import io.kha.internal.util.TextDigest;
-import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
@@ -18,25 +23,35 @@ import io.kha.transport.Read;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
  * The objects that a chart gives with the definition's values. Only a master has Helm, the cluster's kinds and what templates look up, and a
  * plan sends it nothing. So an apply renders the chart, and the result stays in the master's memory until Helm has run: a later plan reads it.
+ *
+ * @param objects without hooks. Callers share them, and must not change them
+ * @param definitions the documents in the folders {@code crds} of the chart and its subcharts. Only a rendering for an upgrade has them
  */
-record Rendering(Mode mode, String text, Chart chart) {
+record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List<JsonNode> hooks, List<JsonNode> definitions, Optional<String> unreadable) {
     /** Each is better than the one before. */
     enum Mode {
         /** As {@link #CLIENT}, but it may fail; a rendering with this mode has failed. */
         TRY,
         /** Works before earlier add-ons have brought their kinds, and while the objects are another's. Templates can look nothing up. */
         CLIENT,
+        /** Of an upgrade, before earlier add-ons have changed. The script takes it for the next mode unless they bring new kinds. */
+        EARLY,
         /** As the upgrade will render it. */
         SERVER;
 
@@ -47,6 +62,7 @@ record Rendering(Mode mode, String text, Chart chart) {
 
     static final String LEFT = "an earlier apply has left the rendering of a chart, with its Secrets";
 
+    private static final String HOOK = "/metadata/annotations/helm.sh~1hook";
     private static final String KINDS = "\n# kha: kinds\n";
     private static final String FOLDER = "/run/kha/rendered";
     static final Read.Command NAMES = Read.passing("ls", "-1", FOLDER);
@@ -69,12 +85,11 @@ record Rendering(Mode mode, String text, Chart chart) {
         for (var master : fleet.answering(fleet.cluster().masters())) {
             var packed = fleet.seen(master).get(file(chart)).secret();
             if (packed != null) {
-                var text = unpacked(packed, chart, master);
-                var key = key(chart, ChartFiles.of(chart, fleet.seen(master), fleet), fleet);
-                for (var mode : Mode.values()) {
-                    if (mode.compareTo(least) >= 0 && text.startsWith("# " + mode.word() + " " + key + "\n")) {
-                        return Optional.of(new Rendering(mode, text, chart));
-                    }
+                var seen = fleet.seen(master);
+                var key = key(chart, ChartFiles.of(chart, seen, fleet), fleet);
+                var found = ParseCache.get(seen, List.of(Rendering.class, chart.name(), master), key + seen.get(file(chart)).sha256(), any -> parsed(unpacked(packed, chart, master), key, chart));
+                if (found.isPresent() && found.get().mode.compareTo(least) >= 0) {
+                    return found;
                 }
             }
         }
@@ -83,20 +98,21 @@ record Rendering(Mode mode, String text, Chart chart) {
 
     /** The operations that render a chart on a master; none if that is done. */
     static List<Op> needed(Chart chart, Mode mode, Seen master, Fleet fleet) {
-        return of(chart, mode, fleet).isPresent() ? List.of() : ops(chart, mode, master, fleet);
+        return of(chart, mode, fleet).isPresent() ? List.of() : ops(chart, mode.word(), master, fleet);
     }
 
-    static List<Op> ops(Chart chart, Mode mode, Seen master, Fleet fleet) {
+    static List<Op> ops(Chart chart, String mode, Seen master, Fleet fleet) {
         var files = ChartFiles.of(chart, master, fleet);
+        var makes = mode.equals("kinds") ? ApiLists.LEASES : Map.<Read<?>, Object>of(file(chart), Op.Unsettled.UNSETTLED);
         var version = List.of("--kube-version=" + fleet.cluster().kubernetes());
         return Lists.with(
                 files.ops(),
-                HostScript.of("helm-render", mode.word(), chart.name(), chart.namespace(), key(chart, files, fleet))
+                HostScript.of("helm-render", mode, chart.name(), chart.namespace(), key(chart, files, fleet))
                         .defining("helm", List.of(Helm.PROGRAM))
                         .with(files.source())
                         .with(version)
                         .with(files.values())
-                        .attached(chart.timeout().plusMinutes(2), Map.of(file(chart), Op.Unsettled.UNSETTLED)));
+                        .attached(chart.timeout().plusMinutes(2), makes));
     }
 
     /** Of secret values this has only the salted digest that the plan has anyway. */
@@ -114,30 +130,67 @@ record Rendering(Mode mode, String text, Chart chart) {
         }
     }
 
+    private static Optional<Rendering> parsed(String text, String key, Chart chart) {
+        var mode = Stream.of(Mode.values()).filter(it -> text.startsWith("# " + it.word() + " " + key + " ")).findFirst();
+        return mode.map(it -> {
+            int kinds = text.indexOf(KINDS);
+            var empty = new ArrayList<String>();
+            var byHook = documents(text.substring(0, kinds), empty::add)
+                    .collect(Collectors.partitioningBy(document -> !document.at(HOOK).isMissingNode()));
+            var objects = byHook.getOrDefault(false, List.of()).stream().flatMap(ObjectName::unlisted);
+            return new Rendering(it, chart, ObjectName.index(objects, chart.namespace()), byHook.getOrDefault(true, List.of()),
+                    documents(text.substring(kinds), any -> {}).toList(), Revision.unreadable(empty.stream(), "the chart " + chart.name()));
+        });
+    }
+
     /** Before the first document are kha's line, and what Helm says of a download. */
-    private Stream<String> texts() {
-        return Revision.SEPARATOR.splitAsStream(text.split(KINDS, 2)[0]).skip(1);
+    private static Stream<JsonNode> documents(String text, Consumer<String> empty) {
+        return Revision.split(text).stream().skip(1).flatMap(each -> {
+            var documents = LazySchemas.yaml(each);
+            if (documents.isEmpty()) {
+                empty.accept(each);
+            }
+            return documents.stream();
+        });
     }
 
-    Map<ObjectName, JsonNode> objects() {
-        return ObjectName.index(
-                texts().flatMap(each -> YamlTrees.ifReadable(each).stream()).flatMap(ObjectName::unlisted),
-                chart.namespace());
+    /** The names of those hooks whose event has this part. */
+    static List<String> hooks(Stream<JsonNode> hooks, String event) {
+        return hooks.filter(it -> it.at(HOOK).asText().contains(event))
+                .map(it -> Shown.plain(it.path("kind").asText() + "/" + ApiLists.name(it)))
+                .sorted(Comparator.comparing(name -> !name.matches("(Job|Pod)/.*"))) // the others only serve these
+                .toList();
     }
 
-    /** The documents in the folders {@code crds} of the chart and its subcharts. Only a rendering for an upgrade has them. */
-    Stream<JsonNode> definitions() {
-        return Stream.of(text.split(KINDS, 2))
-                .skip(1)
-                .flatMap(Revision.SEPARATOR::splitAsStream)
-                .flatMap(each -> YamlTrees.ifReadable(each).stream());
+    /** A line for each object that is new or changes. Any value may be secret, and so may the keys of a Secret. */
+    List<String> changes(Revision before, Fleet now) {
+        var lines = new ArrayList<String>();
+        var earlier = before.byObject();
+        objects.forEach((object, given) -> {
+            var old = earlier.get(object);
+            if (!CrdChange.isCrd(given) && !given.equals(old)) {
+                lines.add(object + (old == null ? " is new" : object.kind().equals("Secret") ? " changes" : " changes " + fields(old, given)));
+            }
+        });
+        ChartKinds.all(this, now).stream()
+                .filter(CrdChange::seemsToDiffer)
+                .forEach(it -> lines.add(ObjectName.DEFINITION + "/" + it.name() + (it.live().isMissingNode() ? " is new" : " changes")));
+        return lines;
     }
 
-    Optional<String> unreadable() {
-        return Revision.unreadable(texts(), "the chart " + chart.name());
+    /** Labels and annotations come last, because they change with each version. */
+    private static String fields(JsonNode old, JsonNode given) {
+        var before = ChartValues.scalars(old);
+        var after = ChartValues.scalars(given);
+        return Lists.few(Stream.concat(after.keySet().stream(), before.keySet().stream())
+                .filter(key -> !Objects.equals(before.get(key), after.get(key)))
+                .map(key -> key.replaceFirst("(metadata\\.\\w+).*", "$1"))
+                .distinct()
+                .sorted(Comparator.comparing(key -> key.contains("metadata.")))
+                .toList());
     }
 
-    /** Without the text, which has secrets. */
+    /** Without the objects, which have secrets. */
     @Override
     public String toString() {
         return "a rendering of " + chart.name();

@@ -52,7 +52,6 @@ import org.jspecify.annotations.Nullable;
 final class Revision {
     static final Read.Api ALL = FoundAddons.RELEASES;
 
-    static final Pattern SEPARATOR = Pattern.compile("(?m)^---");
     private static final Pattern SOURCE = Pattern.compile("\\A\\s*# Source: (\\S+)");
 
     /** The annotation of a failed revision that Helm compares with. Its label says "deployed", by which Helm looks for that one. */

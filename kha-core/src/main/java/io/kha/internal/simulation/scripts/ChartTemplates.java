@@ -62,10 +62,14 @@ record ChartTemplates(SimulatedHost host, String name, String namespace) {
         }
         release.withObject("/chart").set("metadata", metadata.get(0));
         var manifest = new StringBuilder();
+        var crds = new StringBuilder(); // with those of subcharts, which Helm does not record
         files.forEach((file, text) -> {
             var filled = PLACE.matcher(text)
                     .replaceAll(place -> Matcher.quoteReplacement(
                             scope.at(place.group(1).replace('.', '/')).asText()));
+            if (file.matches("(charts/[^/]+/)*crds/.*")) {
+                crds.append("---\n" + text + "\n");
+            }
             if (file.startsWith("crds/")) {
                 var data = Json.base64(text);
                 release.withArray("/chart/files").addObject().put("name", file).put("data", data);
@@ -80,7 +84,7 @@ record ChartTemplates(SimulatedHost host, String name, String namespace) {
                 }
             }
         });
-        return release.put("manifest", manifest.toString());
+        return release.put("manifest", manifest.toString()).put("crds", crds.toString());
     }
 
     private static void add(ObjectNode object, String text, ObjectNode release, StringBuilder manifest) {

@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -69,14 +70,27 @@ final class HelmScripts {
         try {
             var helm = new HelmScripts(host, arguments.get(1), arguments.get(2));
             var release = new ChartTemplates(host, helm.name, helm.namespace).rendered(arguments);
-            var kinds = arguments.get(0).equals("server") ? helm.defineMissing(release) : "";
-            var text = "# " + arguments.get(0).replace("try", "client") + " " + arguments.get(3) + "\n"
+            var mode = arguments.get(0).replaceFirst(".*-", "").replace("try", "client");
+            var kinds = mode.equals("client") ? "" : release.path("crds").asText();
+            if (mode.matches("server|kinds")) {
+                helm.makeMissing(kinds);
+            }
+            if (mode.equals("kinds")) {
+                return;
+            }
+            var hooks = release.path("hooks").findValuesAsText("manifest").stream().map("---\n"::concat);
+            var text = "# " + mode + " " + arguments.get(3) + " none\n" + hooks.collect(Collectors.joining("\n", "", "\n"))
                     + release.path("manifest").asText() + "\n# kha: kinds\n" + kinds;
             files.mkdir(RENDERED, "0700", "root:root");
             files.write(RENDERED + "/" + helm.name + ".gz", "0600", "root:root", gzip(text));
         } finally {
             files.removeTree(FOLDER);
         }
+    }
+
+    static void repair(SimulatedHost host, String release) {
+        new HelmScripts(host, release, "").makeMissing(host.text(FOLDER + "/missing.yaml"));
+        HostParts.of(host).files.removeTree(FOLDER);
     }
 
     static void objects(SimulatedHost host, List<String> arguments) {
@@ -127,12 +141,15 @@ final class HelmScripts {
         }
         var release = new ChartTemplates(host, name, namespace).rendered(arguments);
         var wanted = Json.readAll(release.path("manifest").asText());
+        release.path("hooks").findValuesAsText("manifest").stream() // Helm deletes what has a hook's name
+                .filter(hook -> !earlier.isEmpty() && hook.contains("pre-upgrade"))
+                .forEach(hook -> objects.remove(path(Json.read(hook))));
         wanted.forEach(this::requireOurs);
         var own = path("Namespace", "", namespace);
         if (objects.get(own) == null) {
             objects.put(own, Json.object().put("apiVersion", "v1").put("kind", "Namespace"));
         }
-        defineMissing(release);
+        makeMissing(release.remove("crds").asText());
         int number = 0;
         for (var secret : earlier) {
             number = secret.at("/metadata/labels/version").asInt();
@@ -151,10 +168,7 @@ final class HelmScripts {
             object.withObject("/metadata/annotations")
                     .put("meta.helm.sh/release-name", name)
                     .put("meta.helm.sh/release-namespace", namespace);
-            if (object.remove("stringData") instanceof ObjectNode texts) { // as the API does
-                texts.properties().forEach(text -> object.withObject("/data")
-                        .put(text.getKey(), Json.base64(text.getValue().asText(""))));
-            }
+            encode(object);
             var there = objects.get(path(object));
             for (var mark : List.of("helm.sh/resource-policy", "io.kha/found")) {
                 // Helm patches, which leaves what others have added.
@@ -179,17 +193,24 @@ final class HelmScripts {
         objects.put(path("Secret", namespace, "sh.helm.release.v1." + name + ".v" + (number + 1)), secret);
     }
 
-    /** Returns the documents of the folder {@code crds}. */
-    private String defineMissing(ObjectNode release) {
-        var text = new StringBuilder();
-        for (var file : release.at("/chart/files")) {
-            var data = Base64.getDecoder().decode(file.path("data").asText());
-            text.append("---\n" + new String(data, StandardCharsets.UTF_8) + "\n");
+    private void makeMissing(String documents) {
+        for (var object : Json.readAll(documents)) {
+            if (objects.get(path(object)) == null) {
+                encode(object);
+                if (path(object).namespace().isEmpty()) {
+                    object.withObject("/metadata").remove("namespace");
+                }
+                objects.put(path(object), object);
+            }
         }
-        Json.readAll(text.toString()).stream()
-                .filter(definition -> objects.get(path(definition)) == null)
-                .forEach(definition -> objects.put(path(definition), definition));
-        return text.toString();
+    }
+
+    /** As the API does. */
+    private static void encode(ObjectNode object) {
+        if (object.remove("stringData") instanceof ObjectNode texts) {
+            texts.properties().forEach(text -> object.withObject("/data")
+                    .put(text.getKey(), Json.base64(text.getValue().asText(""))));
+        }
     }
 
     private void requireOurs(ObjectNode wanted) {

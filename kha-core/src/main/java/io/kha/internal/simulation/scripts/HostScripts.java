@@ -50,6 +50,7 @@ final class HostScripts implements Program {
             }
             case "await-node" -> awaitNode(host);
             case "helm" -> HelmScripts.helm(host, arguments);
+            case "helm-repair" -> HelmScripts.repair(host, arguments.get(0));
             case "helm-render" -> HelmScripts.render(host, arguments);
             case "helm-index" -> {} // simulated repositories ask for no login
             case "helm-objects" -> HelmScripts.objects(host, arguments);

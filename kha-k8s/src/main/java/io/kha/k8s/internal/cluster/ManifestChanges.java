@@ -67,6 +67,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
         if (refusal.isPresent()) {
             return refusal.get();
         }
+        LiveObjects.together(due, each -> update(each).losses("")); // the requests depend on them
         var existing = new ArrayList<String>(); // named however many they are
         var others = new ArrayList<String>();
         for (var each : due) {

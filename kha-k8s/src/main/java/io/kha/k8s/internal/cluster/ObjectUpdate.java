@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Loss;
+import io.kha.internal.objects.CrdChange;
 import io.kha.internal.objects.Deletion;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
@@ -68,7 +69,14 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
     }
 
     Optional<Decision> refusal(String owner) {
-        return dryRun().filter(run -> !isReplaced()).flatMap(run -> run.refusal(owner, desired.name(), now()));
+        return dryRun().filter(run -> !isReplaced()).flatMap(run -> run.refusal(owner, desired.name(), now()))
+                .or(() -> crd().flatMap(it -> it.refusal(owner, "manifest")));
+    }
+
+    private Optional<CrdChange> crd() {
+        return changes() && CrdChange.isCrd(there.node())
+                ? Optional.of(new CrdChange(wanted().node(), there.node(), now()))
+                : Optional.empty();
     }
 
     List<List<String>> dropped() {
@@ -176,6 +184,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
                     : List.of(Loss.of(Loss.OBJECT, Fleet.API.name(), desired.lossName(), step, what));
         }
         var losses = new ArrayList<>(scaledAway(wanted(), there, api, step));
+        crd().ifPresent(it -> losses.addAll(it.losses("the manifest", step)));
         var byHand = addon && ObjectOps.isMarked(there)
                 ? desired.changes(there).overwrittenByMarks(FieldsNoted.removed(desired, there, now()), now())
                 : List.<String>of();

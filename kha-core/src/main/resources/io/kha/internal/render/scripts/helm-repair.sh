@@ -1,0 +1,9 @@
+# plan: make the missing objects of the release $1 again
+trap 'rm -rf /run/kha/charts' EXIT # it has Secrets
+
+# An object may have to wait for its CRD, or for a webhook.
+made() {
+  as_admin create --field-manager=helm --validate=false -f /run/kha/charts/missing.yaml 2>&1 | grep -v 'AlreadyExists\| created$' || true
+  as_admin get -o name -f /run/kha/charts/missing.yaml >/dev/null
+}
+within 120 "the missing objects of the release $1 cannot be made; if they need the CRD or the webhook of another add-on, list that one first" made

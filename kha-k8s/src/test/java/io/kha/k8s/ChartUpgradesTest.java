@@ -1,0 +1,149 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Addon;
+import io.kha.Addons;
+import io.kha.Chart;
+import io.kha.Cluster;
+import io.kha.Manifests;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Upgrades of several charts, of CRDs and with hooks, and repairs that need no upgrade. */
+class ChartUpgradesTest extends WithSnapshots {
+    private static final String CRD = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/queues.example.org";
+    private static final String QUEUES = "/apis/example.org/v1/namespaces/default/queues";
+    private static final String WEB = "/apis/apps/v1/namespaces/default/deployments/web";
+    private static final String SUBCHART = "charts/kinds/crds/queues.yaml";
+    private static final String QUEUE = "{apiVersion: example.org/v1, kind: Queue, metadata: {name: mail}, spec: {size: a}}";
+    private static final String DEPLOYMENT = """
+            {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: one}},
+             template: {metadata: {labels: {app: one}}, spec: {containers: [{name: app, image: app}]}}}}
+            """;
+
+    @BeforeEach
+    void buildTheCluster() {
+        build("units");
+    }
+
+    private static String crd(String note, String field) {
+        return """
+                {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition,
+                 metadata: {name: queues.example.org, annotations: {note: %s}},
+                 spec: {group: example.org, scope: Namespaced, names: {kind: Queue, plural: queues},
+                  versions: [{name: v1, served: true, storage: true,
+                   schema: {openAPIV3Schema: {properties: {spec: {properties: {%s: {type: string}}}}}}}]}}
+                """.formatted(note, field);
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    /** Adds a file to the chart of this name, or replaces it. */
+    private Chart chart(String name, String file, String text) throws IOException {
+        write(name + "/Chart.yaml", "{apiVersion: v2, name: " + name + ", version: 1.0.0}");
+        write(name + "/" + file, text);
+        return Chart.of(name, folder.resolve(name)).namespace("default");
+    }
+
+    private Cluster with(Addon... addons) throws IOException {
+        var helm = write("helm", "#!/bin/sh\n");
+        return cluster.with(c -> c.addons(Addons.of(addons).helm(helm)));
+    }
+
+    private boolean has(String path) {
+        return fleet.ask("GET", path, "", "").found();
+    }
+
+    private boolean isUpgraded(String release) {
+        return has("/api/v1/namespaces/default/secrets/sh.helm.release.v1." + release + ".v2");
+    }
+
+    @Test
+    void oneStopNamesTheLossesOfAllCharts_andTheNextPlanHasALineForEachObject() throws IOException {
+        var map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: '{{ .Release.Name }}-{{ .Values.end }}'}}";
+        var maps = chart("maps", "templates/map.yaml", map);
+        var web = chart("web", "templates/web.yaml", DEPLOYMENT);
+        var before = maps.values("end: old");
+        apply(kha.plan(with(web, before.name("a"), before.name("b"))));
+
+        chart("web", "templates/web.yaml", DEPLOYMENT.replace("image: app", "image: swordfish"));
+        var after = maps.values("end: new");
+        var wanted = with(web, after.name("a"), after.name("b"));
+        says("did not name: default/ConfigMap/a-old, default/ConfigMap/b-old", kha.apply(kha.plan(wanted)));
+        assertFalse(isUpgraded("web"));
+
+        var plan = Converged.to(kha, wanted);
+        assertEquals(2, plan.destroys().size());
+        says("  default/ConfigMap/b-new is new", plan.diff());
+        says("  default/Deployment/web changes spec.template.spec.containers[0].image", plan.diff());
+        assertFalse(plan.toJson().contains("swordfish"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SUBCHART, "crds/queues.yaml", "templates/crd.yaml"})
+    void aDeletedCrdAndWorkloadComeBackWithoutAnUpgrade(String file) throws IOException {
+        chart("shop", file, crd("first", "size"));
+        var user = chart("user", "templates/queue.yaml", QUEUE.replace("mail", "other"));
+        var wanted = with(chart("shop", "templates/rest.yaml", DEPLOYMENT + "---\n" + QUEUE), user);
+        apply(kha.plan(wanted));
+        fleet.ask("DELETE", CRD, "", "");
+        fleet.ask("DELETE", WEB, "", "");
+
+        var report = kha.verify(wanted);
+        assertFalse(report.healthy());
+        says("default/Queue/mail is missing", report.findings());
+        Converged.to(kha, wanted);
+        assertTrue(has(CRD) && has(WEB) && has(QUEUES + "/mail") && has(QUEUES + "/other"));
+        assertFalse(isUpgraded("shop"), "Helm would draw random values anew");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SUBCHART, "templates/crd.yaml"})
+    void anUpgradeWritesTheAnnotationsOfACrd_andNamesAFieldThatItDrops(String file) throws IOException {
+        apply(kha.plan(with(chart("shop", file, crd("first", "size")))));
+        fleet.ask("POST", QUEUES, "application/json", QUEUE);
+        apply(kha.plan(with(chart("shop", file, crd("second", "size")))));
+        says("second", fleet.ask("GET", CRD, "", "").body());
+
+        var wanted = with(chart("shop", file, crd("second", "length")));
+        says("did not name: CustomResourceDefinition/queues.example.org", kha.apply(kha.plan(wanted)));
+        says("no longer defines spec.size", Converged.to(kha, wanted).destroys());
+    }
+
+    @Test
+    void theCrdOfAManifestHasTheSameRules() throws IOException {
+        apply(kha.plan(with(Manifests.of("kinds", crd("first", "size")))));
+        var wanted = with(Manifests.of("kinds", crd("first", "length")));
+        assertEquals(List.of(), kha.plan(wanted).destroys());
+        fleet.ask("POST", QUEUES, "application/json", QUEUE);
+        says("no longer defines spec.size", Converged.to(kha, wanted).destroys());
+
+        fleet.ask("PATCH", CRD + "/status", "application/merge-patch+json", "{status: {storedVersions: [v1]}}");
+        var newer = Manifests.of("kinds", crd("first", "length").replace("name: v1", "name: v2"));
+        says("it lacks v1", kha.plan(with(newer)).errors());
+    }
+
+    @Test
+    void anImmutableFieldMayChangeIfAHookRunsFirst() throws IOException {
+        apply(kha.plan(with(chart("shop", "templates/web.yaml", DEPLOYMENT))));
+        var wanted = with(chart("shop", "templates/web.yaml", DEPLOYMENT.replace("one", "two")));
+        says("Kubernetes does not let these change", kha.apply(kha.plan(wanted)));
+
+        var hook = DEPLOYMENT.replace("name: web", "name: web, annotations: {helm.sh/hook: pre-upgrade}");
+        var shop = chart("shop", "templates/hook.yaml", hook);
+        Converged.to(kha, wanted);
+        says("upgrade hooks do; the last revision has Deployment/web", kha.plan(with(shop.values("a: b"))).diff());
+    }
+}
