@@ -174,14 +174,14 @@ class ChartDefinitionTest {
 
     @Test
     void aPasswordAmongTheValuesIsWarnedOf() {
-        var chart = REMOTE.values("{db: {rootPassword: swordfish, password: ''}, mountToken: true,"
+        var chart = REMOTE.values("{db: {rootPassword: swordfish, password: ''}, mountToken: true, apiToken: x1,"
                 + " certificatesSecret: database-tls, existingSecretKey: password}");
         var warnings = PLAIN.with(c -> c.addons(HELM.install(List.of(chart)))).warnings().stream()
                 .filter(warning -> warning.where().startsWith("addons"))
                 .map(Problem::what)
                 .toList();
         assertEquals(
-                List.of("\"db.rootPassword\" seems to be a secret, and whoever has the definition can read it"),
+                List.of("whoever has the definition can read what seems to be a secret: \"apiToken\", \"db.rootPassword\""),
                 warnings);
     }
 

@@ -40,7 +40,7 @@ class SecretValuesTest extends WithSnapshots {
         var changed = cluster.with(c -> c.addons(Addons.of(chart.values(values)).helm(helm)));
 
         var plan = kha.plan(changed);
-        says("\"tls.key\" seems to be a secret", plan.problems());
+        says("seems to be a secret: \"cookieSecret\", \"tls.key\"", plan.problems());
         says("colour: (not set) -> (hidden)", plan.diff());
         says("values change: colour, cookieSecret, tls.key", kha.verify(changed).findings());
         assertFalse((plan.diff() + plan.toJson() + diagnosis(changed)).contains("Zq7v"));

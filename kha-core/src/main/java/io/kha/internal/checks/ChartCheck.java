@@ -36,11 +36,12 @@ final class ChartCheck {
         JsonNode values = JSON.valueToTree(chart.values());
         var exposed = ChartValues.lookingSecret(values);
         exposed.values().removeIf(JsonNode::isArray); // names of variables mislead too often
-        for (var key : exposed.keySet()) {
+        if (!exposed.isEmpty()) {
+            var keys = exposed.keySet().stream().map(Shown::quoted).toList();
             findings.warning(
                     where + ".values",
-                    Shown.quoted(key) + " seems to be a secret, and whoever has the definition can read it",
-                    "move it to secretValue");
+                    "whoever has the definition can read what seems to be a secret: " + String.join(", ", keys),
+                    "move each to secretValue");
         }
         AddonCheck.timeout(where, chart.timeout(), findings);
         chart.secretValues().keySet().forEach(path -> secret(where + ".secretValue", path, chart, values, findings));
