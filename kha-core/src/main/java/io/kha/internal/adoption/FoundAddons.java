@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.Problem;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Installed;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.TakenOver;
 import io.kha.internal.util.Corefile;
@@ -41,9 +43,6 @@ public final class FoundAddons {
 
     public static final List<Read<?>> READS = List.of(RELEASES, RECORDS, DNS, COREFILE);
 
-    /** An object that manifests have brought, with its path in the API. */
-    public record Noted(String addon, String kind, String path) {}
-
     private FoundAddons() {}
 
     private static Stream<JsonNode> record(Seen api, String name) {
@@ -55,11 +54,8 @@ public final class FoundAddons {
         return record(api, name).flatMap(map -> map.at("/data/lines").asText().lines());
     }
 
-    public static Stream<Noted> objects(Seen api) {
-        return lines(api, "manifests")
-                .map(line -> line.split(" "))
-                .filter(words -> words.length == 3)
-                .map(words -> new Noted(words[0], words[1], words[2]));
+    public static Stream<Installed> objects(Seen api) {
+        return Installed.of(lines(api, Installed.RECORD).toList()).values().stream();
     }
 
     /** Whether an object of manifests was there before kha. */
@@ -73,12 +69,12 @@ public final class FoundAddons {
                 .findFirst()
                 .map(copy -> !copy.path("chart").asText().equals("made"))
                 .orElseGet(() ->
-                        TakenOver.shows(live.toString(), recorded.findFirst().orElse("")));
+                        TakenOver.shows(new Doc(live), recorded.findFirst().orElse("")));
     }
 
     /** The names of the charts and manifests. Asks for releases only if the cluster can have some. */
     public static SortedSet<String> names(Seen api, boolean charts) {
-        var names = new TreeSet<>(objects(api).map(Noted::addon).toList());
+        var names = new TreeSet<>(objects(api).map(Installed::addon).toList());
         if (charts) {
             Documents.object(api, RELEASES)
                     .path("items")

@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.model.GateJob;
 import io.kha.internal.model.ReadyWorkloads;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.step.ApiRequests;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -75,7 +76,7 @@ final class JobTries {
     }
 
     private static boolean has(JsonNode job, String type) {
-        return ReadyWorkloads.condition(job, type).path("status").asText().equals("True");
+        return new Doc(job).is(type);
     }
 
     /** The ends of the logs of the Job's pod, or why there are none. */

@@ -79,11 +79,8 @@ public final class NetworkWorkloads {
             if (workload.path("status") instanceof ObjectNode status && names.size() > 6) {
                 status.put(DESIRED, status.path(DESIRED).asInt() - Integer.parseInt(names.get(6)));
             }
-            var lack = outdated(workload, names.get(3), names.get(4), names.get(5))
-                    .orElseGet(() -> ObjectConditions.rollout(names.get(0) + "List", workload));
-            if (!lack.isEmpty() && !workload.path("metadata").hasNonNull("deletionTimestamp")) {
-                lines.add(place + name(workload) + ": " + lack + ReadyWorkloads.refusal(workload));
-            }
+            var outdated = outdated(workload, names.get(3), names.get(4), names.get(5));
+            ReleaseWorkloads.line(names.get(0), workload, outdated).ifPresent(lines::add);
         }
         return lines;
     }

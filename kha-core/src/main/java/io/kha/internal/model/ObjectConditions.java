@@ -1,6 +1,9 @@
 package io.kha.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.nodes.InitializedNodes;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
@@ -91,7 +94,7 @@ public final class ObjectConditions {
         }
         var uids = Set.copyOf(wait.names());
         Function<JsonNode, String> lack = condition.equals(ROLLED_OUT)
-                ? object -> rollout(kind + "List", object)
+                ? object -> new RolloutStatus(kind, new Doc(object)).lack().orElse("")
                 : condition.equals(GONE)
                         ? object -> uids.contains(object.at("/metadata/uid").asText()) ? "still exists" : ""
                         : object -> condition.equals(
@@ -108,47 +111,5 @@ public final class ObjectConditions {
     public static String name(JsonNode object) {
         return object.at("/metadata/namespace").asText() + "/"
                 + object.at("/metadata/name").asText();
-    }
-
-    /** What a rollout waits for; empty if it has ended, or if the workload replaces no pods by itself. */
-    static String rollout(String kind, JsonNode workload) {
-        if (kind.equals("JobList")) {
-            return ReadyWorkloads.condition(workload, "Complete")
-                            .path("status")
-                            .asText()
-                            .equals("True")
-                    ? ""
-                    : "not Complete yet";
-        }
-        var status = workload.path("status");
-        int wanted = workload.at("/spec/replicas").asInt(1);
-        if (workload.at("/spec/updateStrategy/type").asText().equals("OnDelete")) {
-            return "";
-        }
-        if (status.path("observedGeneration").asLong()
-                < workload.at("/metadata/generation").asLong()) {
-            return "its controller has not seen the change";
-        }
-        if (kind.equals("DaemonSetList")) {
-            int nodes = status.path("desiredNumberScheduled").asInt();
-            return fewer(status, "updatedNumberScheduled", nodes)
-                    .or(() -> fewer(status, "numberAvailable", nodes))
-                    .orElse("");
-        }
-        if (kind.equals("DeploymentList")) {
-            int all = Math.max(wanted, status.path("replicas").asInt()); // old pods count until they end
-            return fewer(status, "updatedReplicas", all)
-                    .or(() -> fewer(status, "availableReplicas", all))
-                    .orElse("");
-        }
-        int kept = workload.at("/spec/updateStrategy/rollingUpdate/partition").asInt();
-        return fewer(status, "updatedReplicas", wanted - kept)
-                .or(() -> fewer(status, "readyReplicas", wanted))
-                .orElse("");
-    }
-
-    private static Optional<String> fewer(JsonNode status, String field, int wanted) {
-        int count = status.path(field).asInt();
-        return count < wanted ? Optional.of(field + " is " + count + " of " + wanted) : Optional.empty();
     }
 }

@@ -1,9 +1,9 @@
 package io.kha.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Wording;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -130,8 +130,8 @@ public final class ReadyWorkloads {
 
     /** Why a workload's pods cannot be created, to add to a line; empty if it does not say. */
     static String refusal(JsonNode workload) {
-        var failure = condition(workload, "ReplicaFailure");
-        return failure.isMissingNode() ? "" : "; " + said(failure);
+        var failure = new Doc(workload).condition("ReplicaFailure");
+        return failure.has() ? "; " + said(failure) : "";
     }
 
     /**
@@ -171,40 +171,33 @@ public final class ReadyWorkloads {
                                 + part(workload, 2))
                         .max(Comparator.comparing(
                                 event -> event.path("lastTimestamp").asText()))
-                        .map(ReadyWorkloads::said)); // a StatefulSet has no condition for it
+                        .map(event -> said(new Doc(event)))); // a StatefulSet has no condition for it
     }
 
     /** Why a pod is not ready, to follow its name. */
     public static String trouble(JsonNode pod) {
-        var scheduled = condition(pod, "PodScheduled");
-        if (scheduled.path("status").asText().equals("False")) {
+        var scheduled = new Doc(pod).condition("PodScheduled");
+        if (scheduled.text("status").equals("False")) {
             return "has no node: " + said(scheduled);
         }
         var waiting = Stream.of("initContainerStatuses", "containerStatuses")
                 .flatMap(containers -> Lists.stream(pod.path("status").path(containers)))
-                .map(container -> container.at("/state/waiting"))
+                .map(container -> new Doc(container).at("state", "waiting"))
                 .filter(state -> state.has("reason"))
                 .findFirst();
-        var why = said(waiting.orElseGet(() -> condition(pod, "Ready")));
+        var why = said(waiting.orElseGet(() -> new Doc(pod).condition("Ready")));
         return "on " + pod.at("/spec/nodeName").asText() + " is not ready" + (why.isEmpty() ? "" : ": " + why);
     }
 
     /** Whether a pod is ready and is not being deleted. */
     public static boolean isReady(JsonNode pod) {
         return !pod.path("metadata").hasNonNull("deletionTimestamp")
-                && condition(pod, "Ready").path("status").asText().equals("True");
+                && new Doc(pod).is("Ready");
     }
 
-    public static JsonNode condition(JsonNode object, String type) {
-        return Lists.stream(object.at("/status/conditions"))
-                .filter(condition -> condition.path("type").asText().equals(type))
-                .findFirst()
-                .orElse(MissingNode.getInstance());
-    }
-
-    private static String said(JsonNode state) {
+    private static String said(Doc state) {
         return Stream.of("reason", "message")
-                .map(field -> state.path(field).asText())
+                .map(state::text)
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(": "));
     }

@@ -2,10 +2,12 @@ package io.kha.internal.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.transport.Op;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -31,23 +33,18 @@ public final class ReleaseWorkloads {
     public static List<String> lacking(
             Op.AwaitCondition wait, Stream<JsonNode> workloads, BiPredicate<String, JsonNode> excused) {
         var kind = wait.names().get(2);
-        var lines = new ArrayList<String>();
-        workloads.forEach(workload -> {
-            var metadata = workload.path("metadata");
-            var release = Stream.of("namespace", "name")
-                    .map(part -> metadata.path("annotations")
-                            .path("meta.helm.sh/release-" + part)
-                            .asText())
-                    .toList();
-            var lack = ObjectConditions.rollout(kind + "List", workload);
-            if (release.equals(wait.names().subList(0, 2))
-                    && !metadata.hasNonNull("deletionTimestamp")
-                    && !lack.isEmpty()
-                    && !excused.test(kind, workload)) {
-                lines.add(metadata.path("namespace").asText() + "/" + kind + "/"
-                        + metadata.path("name").asText() + ": " + lack + ReadyWorkloads.refusal(workload));
-            }
-        });
-        return lines;
+        var release = wait.names().get(0) + "/" + wait.names().get(1);
+        return workloads
+                .filter(it -> new Doc(it).release().equals(release))
+                .flatMap(it -> line(kind, it, Optional.empty()).filter(line -> !excused.test(kind, it)).stream())
+                .toList();
+    }
+
+    /** @param first what it lacks before its rollout counts */
+    static Optional<String> line(String kind, JsonNode workload, Optional<String> first) {
+        var it = new Doc(workload);
+        return first.or(new RolloutStatus(kind, it)::lack)
+                .filter(lack -> !it.has("metadata", "deletionTimestamp"))
+                .map(lack -> it.namespace() + "/" + kind + "/" + it.name() + ": " + lack + ReadyWorkloads.refusal(workload));
     }
 }

@@ -1,7 +1,6 @@
 package io.kha.internal.nodes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 
 /** Tells the objects that run the pods' network. */
@@ -24,20 +23,12 @@ public final class NetworkAgents {
     }
 
     /** The same for an item of a list of DaemonSets, which has no kind. */
-    public static boolean isDaemonSet(String json) {
-        return isAgent(JsonTrees.orMissing(json));
-    }
-
-    private static boolean isAgent(JsonNode daemonSet) {
+    public static boolean isAgent(JsonNode daemonSet) {
         var pod = daemonSet.at("/spec/template/spec");
         return pod.path("hostNetwork").asBoolean()
                 && Lists.stream(pod.path("volumes"))
                         .anyMatch(volume -> volume.at("/hostPath/path").asText().startsWith("/etc/cni"))
                 && !daemonSet.at("/metadata/name").asText().matches(".*(" + ADDITIONS + ").*");
-    }
-
-    public static boolean is(String json) {
-        return is(JsonTrees.orMissing(json));
     }
 
     /** What a plan says of an agent that comes to a cluster with another. */

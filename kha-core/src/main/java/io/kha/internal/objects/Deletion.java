@@ -43,7 +43,7 @@ public record Deletion(Seen api, String step) {
         NAMESPACES;
 
         public static Turn of(ObjectName object) {
-            if (!ObjectChanges.isBuiltIn(object.apiVersion()) && !object.kind().equals("APIService")) {
+            if (!Kinds.isOwn(object.apiVersion())) {
                 return CUSTOM_RESOURCES;
             }
             return switch (object.kind()) {

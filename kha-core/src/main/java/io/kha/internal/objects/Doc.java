@@ -157,6 +157,25 @@ public record Doc(JsonNode node) {
         return text("metadata", "namespace");
     }
 
+    public Instant created() {
+        return instant(text("metadata", "creationTimestamp"));
+    }
+
+    /** The Helm release that an object names, as {@code namespace/name}. */
+    public String release() {
+        var marks = at("metadata", "annotations");
+        return marks.text("meta.helm.sh/release-namespace") + "/" + marks.text("meta.helm.sh/release-name");
+    }
+
+    /** A pod itself, or the pod template of an object of this kind. */
+    public Doc pod(String kind) {
+        return switch (kind) {
+            case "Pod" -> this;
+            case "CronJob" -> at("spec", "jobTemplate", "spec", "template");
+            default -> at("spec", "template");
+        };
+    }
+
     /** The condition of a type in {@code status.conditions}; {@link #NOTHING} when it has none. */
     public Doc condition(String type) {
         return at("status", "conditions").items().stream()

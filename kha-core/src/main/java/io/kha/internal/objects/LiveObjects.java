@@ -32,15 +32,9 @@ public record LiveObjects(Seen api) {
         var kinds = answers(named.stream().map(LiveObjects::kinds).toList());
         var paths = new LinkedHashMap<ObjectName, Read.Api>();
         for (var name : named) {
-            for (var kind : kinds.getOrDefault(kinds(name), JSON.missingNode()).path("resources")) {
-                var plural = kind.path("name").asText();
-                if (kind.path("kind").asText().equals(name.kind()) && !plural.contains("/")) {
-                    var namespace = kind.path("namespaced").asBoolean() ? "/namespaces/" + escaped(name.namespace()) : "";
-                    paths.put(
-                            name,
-                            new Read.Api(kinds(name).path() + namespace + "/" + plural + "/" + escaped(name.name())));
-                }
-            }
+            Kinds.served(new Doc(kinds.getOrDefault(kinds(name), JSON.missingNode())), name.kind())
+                    .map(resource -> resource.list(version(name), escaped(name.namespace())))
+                    .ifPresent(list -> paths.put(name, new Read.Api(list + "/" + escaped(name.name()))));
         }
         return paths;
     }
@@ -61,7 +55,7 @@ public record LiveObjects(Seen api) {
 
     /** If only its version is no longer served, an object lives on in another. */
     private boolean lacksCrd(ObjectName name) {
-        if (ObjectChanges.isBuiltIn(name.apiVersion()) || name.name().isEmpty()) {
+        if (Kinds.isStrategic(name.apiVersion()) || name.name().isEmpty()) {
             return false;
         }
         var others = answers(List.of(new Read.Api("/apis/" + escaped(name.group())))).values().stream()
@@ -80,9 +74,14 @@ public record LiveObjects(Seen api) {
 
     /** The volume claims of all namespaces. */
     public List<JsonNode> claims() {
-        var list = answers(List.of(CLAIMS)).get(CLAIMS);
+        return items(CLAIMS);
+    }
+
+    /** The objects of a list. */
+    public List<JsonNode> items(Read.Api read) {
+        var list = answers(List.of(read)).get(read);
         if (list == null) {
-            throw new UnknownRead(Fleet.API, CLAIMS, UnknownRead.Why.UNANSWERED, "HTTP 404");
+            throw new UnknownRead(Fleet.API, read, UnknownRead.Why.UNANSWERED, "HTTP 404");
         }
         return Lists.stream(list.path("items")).toList();
     }
@@ -138,8 +137,11 @@ public record LiveObjects(Seen api) {
     }
 
     private static Read.Api kinds(ObjectName name) {
-        return new Read.Api((name.group().isEmpty() ? "/api/" : "/apis/")
-                + escaped(name.apiVersion()).replace("%2F", "/"));
+        return new Read.Api(Kinds.discovery(version(name)));
+    }
+
+    private static String version(ObjectName name) {
+        return escaped(name.apiVersion()).replace("%2F", "/");
     }
 
     private static String escaped(String word) {

@@ -15,12 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,9 +38,6 @@ public final class ObjectChanges {
     /** The field managers of people's tools. Any other counts as a controller, with which kha does not fight. */
     private static final String PEOPLE =
             "kubectl.*|k9s|oc|curl|dashboard|headlamp|Mozilla|node-fetch|OpenAPI-Generator|Swagger-Codegen";
-
-    private static final String BUILT_IN = "[^.]*|(admissionregistration|apiextensions|certificates|coordination"
-            + "|discovery|flowcontrol.apiserver|networking|node|rbac.authorization|resource|scheduling|storage).k8s.io/.*";
 
     private final String path;
     private final JsonNode live;
@@ -83,10 +78,6 @@ public final class ObjectChanges {
                 .toList();
     }
 
-    public static ObjectChanges of(String path, String wanted, String live) {
-        return new ObjectChanges(path, orMissing(wanted), orMissing(live));
-    }
-
     private static ObjectNode shallow(JsonNode object) {
         return object instanceof ObjectNode fields ? JSON.createObjectNode().setAll(fields) : JSON.createObjectNode();
     }
@@ -97,12 +88,8 @@ public final class ObjectChanges {
                 && owners(live).stream().anyMatch(it -> it.installs() && it.fields().path("f:spec").has("f:versions"));
     }
 
-    /** A Secret with its {@code stringData} in {@code data}. What is no string stays there, for the API to refuse. */
-    public static String encoded(String secret) {
-        return encoded((ObjectNode) orMissing(secret), JsonNode::isTextual).toString();
-    }
-
-    private static ObjectNode encoded(ObjectNode secret, Predicate<JsonNode> which) {
+    /** Moves some values of a Secret's {@code stringData} to its {@code data}. */
+    public static ObjectNode encoded(ObjectNode secret, Predicate<JsonNode> which) {
         if (secret.get("stringData") instanceof ObjectNode texts) {
             for (var text : texts.deepCopy().properties()) {
                 if (which.test(text.getValue())) {
@@ -116,11 +103,6 @@ public final class ObjectChanges {
             }
         }
         return secret;
-    }
-
-    /** Whether a version is one of Kubernetes' own kinds, whose lists the API can merge. */
-    public static boolean isBuiltIn(String apiVersion) {
-        return apiVersion.matches(BUILT_IN);
     }
 
     /** Whether a value has all that is given. It may have more, such as defaults. */
@@ -150,7 +132,7 @@ public final class ObjectChanges {
                 var list = part.putArray(key);
                 for (var container : value) {
                     var name = JSON.createObjectNode().<ObjectNode>set("name", container.path("name"));
-                    list.add(differing(container, child(there.path(key), "k:" + name))
+                    list.add(differing(container, ManagedFields.child(there.path(key), "k:" + name))
                             .<JsonNode>setAll(name));
                 }
             } else {
@@ -161,7 +143,7 @@ public final class ObjectChanges {
     }
 
     private boolean isStrategic() {
-        return isBuiltIn(live.path("apiVersion").asText());
+        return Kinds.isStrategic(live.path("apiVersion").asText());
     }
 
     private boolean isSecret() {
@@ -322,7 +304,7 @@ public final class ObjectChanges {
             JsonNode fields, String place, List<JsonNode> values, List<Owner> above, Map<String, List<Owner>> into) {
         for (var field : fields.properties()) {
             var key = field.getKey();
-            var below = values.stream().map(value -> child(value, key)).toList();
+            var below = values.stream().map(value -> ManagedFields.child(value, key)).toList();
             var before = below.get(0);
             // Operators write their objects back without empty values.
             boolean omitted = before.isMissingNode() && !isStrategic() && isBlank(below.get(1));
@@ -334,8 +316,7 @@ public final class ObjectChanges {
                     .map(owner -> new Owner(
                             owner.manager(), owner.time(), owner.fields().path(key)))
                     .toList();
-            var name =
-                    key.startsWith("f:") ? (place.isEmpty() ? "" : place + ".") + key.substring(2) : place + item(key);
+            var name = ManagedFields.name(place, key);
             if (!field.getValue().isEmpty() && !before.isMissingNode()) {
                 collect(field.getValue(), name, below, owners, into);
                 continue;
@@ -351,42 +332,6 @@ public final class ObjectChanges {
         return value.isContainerNode()
                 ? Lists.stream(value).allMatch(ObjectChanges::isBlank)
                 : value.asText().matches("|false|0");
-    }
-
-    /** The name of a list's item, from its key in managedFields. */
-    public static String item(String key) {
-        var id = orMissing(key.substring(2));
-        return "[" + String.join("/", Lists.stream(id).map(JsonNode::asText).toList()) + id.asText() + "]";
-    }
-
-    /** What a key of managedFields leads to: {@code f:NAME} in a map, and in a list {@code k:} with an item's key or {@code v:} with its value. */
-    private static JsonNode child(JsonNode parent, String key) {
-        if (key.startsWith("f:") || key.equals(".")) {
-            return key.equals(".") ? JSON.missingNode() : parent.path(key.substring(2));
-        }
-        return item(key, Lists.stream(parent), JsonNode::asText, (item, name) -> item.path(name)
-                        .asText(""))
-                .orElse(JSON.missingNode());
-    }
-
-    /**
-     * The item of a list that has a key of managedFields. A manifest may leave a part of the key to its default, such as a port's TCP; an
-     * item that names all parts goes first.
-     */
-    public static <T> Optional<T> item(
-            String key, Stream<T> items, Function<T, String> value, BiFunction<T, String, String> part) {
-        var id = orMissing(key.substring(2));
-        if (!id.isObject()) {
-            return items.filter(item -> id.asText().equals(value.apply(item))).findFirst();
-        }
-        BiPredicate<String, String> fits =
-                (given, text) -> given.equals(text) || (given.isEmpty() && id.size() > 1 && !text.matches("UDP|SCTP"));
-        return items.filter(item -> id.properties().stream()
-                        .allMatch(it -> fits.test(
-                                part.apply(item, it.getKey()), it.getValue().asText())))
-                .min(Comparator.comparingLong(item -> id.properties().stream()
-                        .filter(it -> part.apply(item, it.getKey()).isEmpty())
-                        .count()));
     }
 
     private static List<Owner> owners(JsonNode object) {

@@ -21,7 +21,7 @@ public record ObjectName(String apiVersion, String kind, String namespace, Strin
     public static final String CLAIM = "PersistentVolumeClaim";
     public static final String NAMESPACE = "Namespace";
     public static final String DEFINITION = "CustomResourceDefinition";
-    private static final String VOLUME = "PersistentVolume";
+    static final Set<String> WITH_DATA = Set.of(CLAIM, NAMESPACE, DEFINITION, "PersistentVolume");
 
     public static ObjectName of(JsonNode object, String defaultNamespace) {
         var namespace = object.at("/metadata/namespace").asText("");
@@ -100,13 +100,12 @@ public record ObjectName(String apiVersion, String kind, String namespace, Strin
     }
 
     public String group() {
-        return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
+        return Kinds.group(apiVersion);
     }
 
     /** Whether data would go with the object, which is why it is only deleted when asked. */
     public boolean holdsData() {
-        return kind.equals(DEFINITION)
-                || (apiVersion.equals("v1") && List.of(NAMESPACE, CLAIM, VOLUME).contains(kind));
+        return WITH_DATA.contains(kind) && Kinds.isOwn(apiVersion);
     }
 
     /** The form that the script {@code helm-objects} takes. */
@@ -116,6 +115,6 @@ public record ObjectName(String apiVersion, String kind, String namespace, Strin
 
     @Override
     public String toString() {
-        return namespace + "/" + kind + "/" + name;
+        return (namespace.isEmpty() ? "" : namespace + "/") + kind + "/" + name;
     }
 }

@@ -1,8 +1,5 @@
 package io.kha.internal.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.util.JsonTrees;
-import io.kha.internal.util.Lists;
 import java.util.function.Predicate;
 
 /** What an object itself tells of whether it was there before kha. */
@@ -17,18 +14,12 @@ public final class TakenOver {
      *
      * @param recorded the creationTimestamp of the record of manifests, which is written before kha makes any object
      */
-    public static boolean shows(String json, String recorded) {
-        var object = JsonTrees.orMissing(json);
-        var made = object.at("/metadata/creationTimestamp").asText(recorded);
-        var entries = Lists.stream(object.at("/metadata/managedFields")).toList();
-        Predicate<JsonNode> first = entry -> entry.path("time").asText().equals(made);
-        Predicate<JsonNode> khas = entry -> entry.path("manager").asText().equals("kha")
-                && entry.path("operation").asText().equals("Apply");
-        Predicate<JsonNode> older = entry -> entry.path("manager").asText().equals("before-first-apply");
-        var fields =
-                entries.stream().filter(first.or(older)).flatMap(entry -> entry.path("fieldsV1").properties().stream());
-        return entries.stream().noneMatch(first.and(khas))
+    public static boolean shows(Doc object, String recorded) {
+        var made = object.node().at("/metadata/creationTimestamp").asText(recorded);
+        Predicate<Doc> first = entry -> entry.text("time").equals(made);
+        var fields = ManagedFields.of(object, first.or(it -> it.text("manager").equals("before-first-apply")));
+        return ManagedFields.entries(object).noneMatch(first.and(ManagedFields::isKhas))
                 && (recorded.compareTo(made) > 0
-                        || fields.anyMatch(field -> !field.getKey().matches("\\.|f:status|f:metadata|f:secrets")));
+                        || fields.anyMatch(field -> !field.get(0).matches("f:status|f:metadata|f:secrets")));
     }
 }

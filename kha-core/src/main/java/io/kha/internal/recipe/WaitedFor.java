@@ -3,7 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.logs.Suspects;
-import io.kha.internal.model.InitializedNodes;
+import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;

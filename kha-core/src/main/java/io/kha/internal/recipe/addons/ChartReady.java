@@ -3,15 +3,15 @@ package io.kha.internal.recipe.addons;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Cluster;
-import io.kha.Host;
-import io.kha.internal.model.InitializedNodes;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.ReleaseWorkloads;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.workloads.RepairExcuse;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.ParseCache;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.StepId;
@@ -25,7 +25,9 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** {@code chart-ready/NAME}: waits until the Deployments, StatefulSets and DaemonSets of a release have their pods. */
@@ -59,35 +61,40 @@ final class ChartReady extends NamedStep {
     }
 
     /** A plan takes a list for unknown after a wait for it, though the wait for one release changes nothing in another. */
-    private static List<JsonNode> workloads(Fleet fleet, String path) {
-        return ApiLists.items(PlannedFleet.advisory(fleet), new Read.Api(path));
+    private static Workloads workloads(Fleet fleet, Read.Api list) {
+        var api = PlannedFleet.advisory(fleet).seen(Fleet.API);
+        return ParseCache.get(api, List.of(Workloads.class, list), api.get(list), answer -> {
+            var all = new LiveObjects(api).items(list);
+            return new Workloads(Lists.grouped(all, ObjectConditions::name).keySet(), Lists.grouped(all, Helm::release));
+        });
     }
+
+    private record Workloads(Set<String> names, Map<String, List<JsonNode>> byRelease) {}
 
     /** The workloads of a revision that the cluster does not have. */
     static List<ObjectName> missing(Revision revision, Fleet fleet) {
         return revision.objects()
                 .filter(object -> object.apiVersion().equals("apps/v1") && KINDS.contains(object.kind()))
-                .filter(object -> workloads(fleet, list(object.kind()).path()).stream()
-                        .noneMatch(
-                                found -> ObjectConditions.name(found).equals(object.namespace() + "/" + object.name())))
+                .filter(object -> !workloads(fleet, list(object.kind())).names().contains(object.namespace() + "/" + object.name()))
                 .toList();
     }
 
     /** A line for each workload of a release that lacks pods. */
     static List<String> lacking(Chart chart, Fleet fleet) {
-        return lacking(waits(chart), fleet);
+        return lacking(chart, waits(chart), fleet);
     }
 
     /** The same without those that only lack a node which is out for repair. */
     static List<String> unexcused(Chart chart, Fleet fleet) {
-        return lacking(excusing(chart, fleet), fleet);
+        return lacking(chart, excusing(chart, fleet), fleet);
     }
 
-    private static List<String> lacking(List<Op.AwaitCondition> waits, Fleet fleet) {
+    private static List<String> lacking(Chart chart, List<Op.AwaitCondition> waits, Fleet fleet) {
+        var release = chart.namespace() + "/" + chart.name();
         return waits.stream()
                 .map(wait -> ReleaseWorkloads.lacking(
                         wait,
-                        workloads(fleet, wait.path()).stream(),
+                        workloads(fleet, new Read.Api(wait.path())).byRelease().getOrDefault(release, List.of()).stream(),
                         new RepairExcuse(wait, RepairWaits.answers(fleet))::covers))
                 .flatMap(List::stream)
                 .toList();
@@ -103,16 +110,6 @@ final class ChartReady extends NamedStep {
         return KINDS.stream()
                 .map(kind -> ReleaseWorkloads.await(chart, kind, list(kind).path()))
                 .toList();
-    }
-
-    /** Whether new pods can be waited for: no host is absent but for a repair, and no node waits for a cloud's controller. */
-    static boolean nodesTakePods(Fleet fleet) {
-        return RepairWaits.othersAnswer(fleet)
-                && (fleet.cluster().cloudProvider().isEmpty()
-                        || Where.nodes(fleet.cluster()).stream()
-                                .map(Host::name)
-                                .map(ApiLists.nodes(fleet)::get)
-                                .noneMatch(node -> node != null && InitializedNodes.isWaiting(node)));
     }
 
     static List<Read<?>> reads(Cluster cluster) {
@@ -137,7 +134,7 @@ final class ChartReady extends NamedStep {
         if (taken.isPresent()) {
             return taken.get();
         }
-        return lacking.isEmpty() || !chart.waits() || !nodesTakePods(fleet)
+        return lacking.isEmpty() || !chart.waits() || !RolloutStatus.canBeAwaited(fleet)
                 ? Decision.satisfied()
                 : Decision.change(String.join("; ", lacking), List.copyOf(excusing(chart, fleet)));
     }

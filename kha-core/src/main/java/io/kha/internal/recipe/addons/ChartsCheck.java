@@ -7,6 +7,7 @@ import io.kha.internal.model.Charts;
 import io.kha.internal.model.UnreadSecrets;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.step.PlannedFleet;
@@ -67,7 +68,7 @@ public final class ChartsCheck extends NamedCheck {
                 findings.add(error("", about + "it is not deployed, or lacks objects", remedy));
                 differences.add(findings.get(before));
             }
-            if (!ChartReady.nodesTakePods(fleet)) {
+            if (!RolloutStatus.canBeAwaited(fleet)) {
                 continue; // other checks tell why
             }
             var unexcused = ChartReady.unexcused(chart, fleet);

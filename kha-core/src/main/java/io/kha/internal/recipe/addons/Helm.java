@@ -5,6 +5,7 @@ import io.kha.Chart;
 import io.kha.Host;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
@@ -89,9 +90,7 @@ final class Helm {
 
     /** The release that an object belongs to, as {@code namespace/name}; only the slash if there is none. */
     static String release(JsonNode object) {
-        var marks = object.at("/metadata/annotations");
-        return marks.path("meta.helm.sh/release-namespace").asText() + "/"
-                + marks.path("meta.helm.sh/release-name").asText();
+        return new Doc(object).release();
     }
 
     static boolean keeps(JsonNode object) {

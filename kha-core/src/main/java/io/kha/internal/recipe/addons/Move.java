@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.internal.adoption.FoundAddons;
+import io.kha.internal.objects.Installed;
+import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
@@ -58,7 +60,7 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
         var addons = now.cluster().addons();
         var noted = FoundAddons.objects(now.seen(Fleet.API))
                 .filter(each -> !addons.purged().contains(each.addon()))
-                .map(Purge::object)
+                .map(Installed::object)
                 .toList();
         var dropped = new ArrayList<ObjectName>();
         ObjectName.live(ObjectName.without(noted, Purge.objects(now), now), now)
@@ -115,7 +117,7 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
                     // Helm patches other kinds by the difference of two revisions, which is empty for an object that it
                     // adopts.
                     boolean ignored =
-                            !done && !ObjectChanges.isBuiltIn(object.apiVersion()) && !ObjectChanges.has(live, content);
+                            !done && !Kinds.isStrategic(object.apiVersion()) && !ObjectChanges.has(live, content);
                     boolean kept = found || ofUpgraded.contains(object);
                     moves.add(new Move(object, chart, kept, found, ignored, done && !isOfManifests(live)));
                 }

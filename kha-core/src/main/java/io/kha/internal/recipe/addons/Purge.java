@@ -118,8 +118,8 @@ public final class Purge {
     static Map<ObjectName, String> crdsOfManifests(Fleet now) {
         var crds = new LinkedHashMap<ObjectName, String>();
         FoundAddons.objects(now.seen(Fleet.API))
-                .filter(noted -> includes(noted.addon(), now) && isCrd(object(noted)))
-                .forEach(noted -> crds.put(object(noted), noted.addon()));
+                .filter(noted -> includes(noted.addon(), now) && isCrd(noted.object()))
+                .forEach(noted -> crds.put(noted.object(), noted.addon()));
         crds.keySet().removeAll(ObjectName.among(crds.keySet(), objects(now), now));
         return crds;
     }
@@ -176,7 +176,7 @@ public final class Purge {
         documents(fleet).forEach((addon, own) -> own.keySet().forEach(it -> all.add(Map.entry(addon, it))));
         FoundAddons.objects(PlannedFleet.advisory(fleet).seen(Fleet.API))
                 .filter(noted -> cluster.addons().kept().contains(noted.addon()))
-                .forEach(noted -> all.add(Map.entry(noted.addon(), object(noted))));
+                .forEach(noted -> all.add(Map.entry(noted.addon(), noted.object())));
         return all;
     }
 
@@ -190,15 +190,6 @@ public final class Purge {
                 || manifests(fleet).stream()
                         .anyMatch(object -> object.getKey().equals(addon.name())
                                 && object.getValue().namespace().equals(namespace));
-    }
-
-    static ObjectName object(FoundAddons.Noted noted) {
-        var path = noted.path();
-        return new ObjectName(
-                path.replaceFirst("^/(?:api|apis(?=/))/((?:[^/]+/)?v\\d[^/]*)/.*", "$1"),
-                noted.kind(),
-                path.replaceFirst("^.*?/namespaces/([^/]+)/.*|.*", "$1"),
-                path.substring(path.lastIndexOf('/') + 1));
     }
 
     static boolean isCrd(ObjectName object) {

@@ -1,11 +1,13 @@
 package io.kha.internal.recipe.addons;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.PlannedStep;
 import io.kha.internal.model.Charts;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import java.time.Instant;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What other chapters ask of Helm's records. */
 public final class Releases {
@@ -78,22 +81,24 @@ public final class Releases {
 
     /** Whether new pods can be waited for. It needs the list of nodes if the cluster has a cloud provider. */
     public static boolean nodesTakePods(Fleet fleet) {
-        return fleet.cluster().outForRepair().isEmpty() && ChartReady.nodesTakePods(fleet);
+        return fleet.cluster().outForRepair().isEmpty() && RolloutStatus.canBeAwaited(fleet);
     }
 
-    /** The objects of the revision that is deployed, as YAML documents; empty if there is none. */
-    public static String manifest(Chart chart, Fleet fleet) {
+    /** The objects of the revision that is deployed; none if there is no such revision. */
+    public static Stream<JsonNode> objects(Chart chart, Fleet fleet) {
         return ChartState.deployed(Revision.of(chart, fleet))
                 .or(() -> ChartState.upgraded(chart, fleet))
-                .map(Revision::manifest)
-                .orElse("");
+                .stream()
+                .flatMap(Revision::documents);
     }
 
-    /** When the deployed revision began, if a part of its manifest is not as in the revision before it. */
-    public static Optional<Instant> lastChange(Chart chart, Function<String, List<JsonNode>> part, Fleet fleet) {
+    /** When the deployed revision began, if the data of one of its ConfigMaps is not as in the revision before it. */
+    public static Optional<Instant> lastChange(Chart chart, ObjectName config, Fleet fleet) {
+        Function<Revision, JsonNode> data =
+                it -> it.byObject().getOrDefault(config, MissingNode.getInstance()).path("data");
         return ChartState.deployed(Revision.of(chart, fleet))
                 .filter(last -> last.previous(fleet)
-                        .filter(before -> !part.apply(before.manifest()).equals(part.apply(last.manifest())))
+                        .filter(before -> !data.apply(before).equals(data.apply(last)))
                         .isPresent())
                 .flatMap(Revision::began);
     }

@@ -6,7 +6,6 @@ import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.addons.Releases;
-import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import java.time.Duration;
@@ -29,7 +28,7 @@ final class NetworkObjects {
      * @param chart empty for an object of manifests
      * @param limit how long its pods are waited for; empty if they are not
      */
-    record Item(ObjectName name, JsonNode given, Optional<Chart> chart, Optional<Duration> limit) {
+    record Item(ObjectName name, Optional<Chart> chart, Optional<Duration> limit) {
         boolean isConfigMap() {
             return name.kind().equals("ConfigMap");
         }
@@ -44,7 +43,7 @@ final class NetworkObjects {
 
     /** Those of the one manifest that a network can be. */
     static List<Item> ofManifest(Cluster cluster) {
-        return in(cluster.network().manifest().orElse(""), "default", Optional.empty(), Optional.of(TIMEOUT));
+        return in(parsed(cluster.network().manifest().orElse("")), "default", Optional.empty(), Optional.of(TIMEOUT));
     }
 
     /** All. Those of charts are as Helm has last installed them. */
@@ -53,22 +52,26 @@ final class NetworkObjects {
         for (var addon : fleet.cluster().network().addons()) {
             if (addon instanceof Chart chart) {
                 var limit = Optional.of(chart.timeout()).filter(any -> chart.waits());
-                all.addAll(in(Releases.manifest(chart, fleet), chart.namespace(), Optional.of(chart), limit));
+                all.addAll(in(Releases.objects(chart, fleet), chart.namespace(), Optional.of(chart), limit));
             } else if (addon instanceof Manifests given) {
                 var limit = Optional.of(given.timeout()).filter(any -> given.waits());
-                all.addAll(in(given.text(), given.namespace(), Optional.empty(), limit));
+                all.addAll(in(parsed(given.text()), given.namespace(), Optional.empty(), limit));
             }
         }
         return all;
     }
 
-    static List<Item> in(String manifest, String namespace, Optional<Chart> chart, Optional<Duration> limit) {
+    private static Stream<JsonNode> parsed(String manifest) {
         return SEPARATOR
                 .splitAsStream(manifest)
                 .filter(text -> !DEFINITION.matcher(text).find()) // megabytes that need no parsing
                 .flatMap(text -> YamlTrees.ifReadable(text).stream())
-                .flatMap(object -> object.has("items") ? Lists.stream(object.path("items")) : Stream.of(object))
-                .map(object -> new Item(ObjectName.of(object, namespace), object, chart, limit))
+                .flatMap(ObjectName::unlisted);
+    }
+
+    private static List<Item> in(
+            Stream<JsonNode> objects, String namespace, Optional<Chart> chart, Optional<Duration> limit) {
+        return objects.map(object -> new Item(ObjectName.of(object, namespace), chart, limit))
                 .filter(item -> (item.name().apiVersion() + " " + item.name().kind())
                         .matches("apps/v1 (DaemonSet|Deployment)|v1 ConfigMap"))
                 .filter(item ->

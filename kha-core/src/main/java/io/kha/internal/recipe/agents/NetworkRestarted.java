@@ -2,8 +2,12 @@ package io.kha.internal.recipe.agents;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.model.NetworkWorkloads;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.addons.Releases;
 import io.kha.internal.recipe.agents.NetworkObjects.Item;
 import io.kha.internal.recipe.base.ApiLists;
@@ -75,7 +79,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
                 configs.stream()
                         .flatMap(config -> changes(config, live, now))
                         .max(Comparator.naturalOrder())
-                        .filter(time -> time.isAfter(created(workload)))
+                        .filter(time -> time.isAfter(new Doc(workload).created()))
                         .ifPresent(time -> changed.put(item, time));
             }
         }
@@ -105,7 +109,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
     private static List<String> configMaps(JsonNode workload) {
         return Stream.of("configMap", "configMapRef", "configMapKeyRef")
                 .filter(any ->
-                        !workload.at("/spec/updateStrategy/type").asText().equals("OnDelete"))
+                        status(workload).replacesPods())
                 .flatMap(key -> workload.at("/spec/template/spec").findValues(key).stream())
                 .map(reference -> reference.path("name").asText())
                 .distinct()
@@ -129,46 +133,27 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
     /** The API notes no time for a patch that only removes keys, so Helm's records are asked too. */
     private static Stream<Instant> changes(Item config, Map<ObjectName, JsonNode> live, Fleet now) {
         var noted = Stream.ofNullable(live.get(config.name()))
-                .flatMap(object -> Lists.stream(object.at("/metadata/managedFields")))
-                .filter(entry -> entry.hasNonNull("time")
-                        && (entry.path("fieldsV1").has("f:data")
-                                || entry.path("fieldsV1").has("f:binaryData")))
-                .map(entry -> Instant.parse(entry.path("time").asText()));
-        var recorded = config.chart()
-                .flatMap(chart -> Releases.lastChange(
-                        chart,
-                        manifest ->
-                                NetworkObjects.in(manifest, chart.namespace(), Optional.empty(), Optional.empty())
-                                        .stream()
-                                        .filter(item -> item.name().equals(config.name()))
-                                        .map(item -> item.given().path("data"))
-                                        .toList(),
-                        now));
+                .flatMap(object -> ManagedFields.entries(new Doc(object)))
+                .filter(entry -> entry.has("fieldsV1", "f:data") || entry.has("fieldsV1", "f:binaryData"))
+                .map(entry -> Doc.instant(entry.text("time")));
+        var recorded = config.chart().flatMap(chart -> Releases.lastChange(chart, config.name(), now));
         return Stream.concat(noted, recorded.stream());
     }
 
     /** Pods of an earlier template do not count: a rollout replaces them anyway. */
     private static boolean hasOlderPods(JsonNode workload, List<JsonNode> pods, Instant time) {
-        var status = workload.path("status");
-        long fresh = pods.stream().filter(pod -> !created(pod).isBefore(time)).count();
-        return status.path("observedGeneration").asLong()
-                        >= workload.at("/metadata/generation").asLong()
-                && fresh < pods.size()
-                && fresh
-                        < status.path("updatedNumberScheduled")
-                                .asInt(status.path("updatedReplicas").asInt());
+        var status = status(workload);
+        long fresh = pods.stream().filter(pod -> !new Doc(pod).created().isBefore(time)).count();
+        return status.isObserved() && fresh < pods.size() && fresh < status.updated();
     }
 
-    private static Instant created(JsonNode object) {
-        return Instant.parse(object.at("/metadata/creationTimestamp").asText(Instant.EPOCH.toString()));
+    private static RolloutStatus status(JsonNode workload) {
+        return new RolloutStatus(workload.path("kind").asText(), new Doc(workload));
     }
 
     private static Read.Api pods(JsonNode workload) {
-        var labels = workload.at("/spec/selector/matchLabels").properties().stream()
-                .map(label -> label.getKey() + "%3D" + label.getValue().asText())
-                .collect(Collectors.joining(","));
-        return new Read.Api(
-                "/api/v1/namespaces/" + workload.at("/metadata/namespace").asText() + "/pods?labelSelector=" + labels);
+        var it = new Doc(workload);
+        return new Read.Api(Kinds.pods(it.namespace(), it.at("spec", "selector", "matchLabels").texts()));
     }
 
     private static Op restart(Item item, Map<ObjectName, Read.Api> paths, Content patch) {

@@ -7,6 +7,7 @@ import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.nodes.RunningPods;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -120,8 +121,6 @@ public final class ApiLists {
     }
 
     public static boolean isReady(JsonNode node) {
-        return Lists.stream(node.at("/status/conditions"))
-                .anyMatch(each -> each.path("type").asText().equals("Ready")
-                        && each.path("status").asText().equals("True"));
+        return new Doc(node).is("Ready");
     }
 }

@@ -5,6 +5,7 @@ import io.kha.Addon;
 import io.kha.Cluster;
 import io.kha.Hardening;
 import io.kha.internal.model.PodSecurity;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.AllAddons;
@@ -72,11 +73,7 @@ public final class PodAdmission {
 
     /** A pod, or the template of a workload's pods; empty for other objects, and for a pod that has ended. */
     public static Optional<JsonNode> pod(String kind, JsonNode object) {
-        return Optional.of(
-                        kind.equals("Pod")
-                                ? object
-                                : object.at(
-                                        kind.equals("CronJob") ? "/spec/jobTemplate/spec/template" : "/spec/template"))
+        return Optional.of(new Doc(object).pod(kind).node())
                 .filter(pod -> pod.path("spec").has("containers") && Workloads.runs(pod));
     }
 

@@ -6,6 +6,8 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.nodes.ServedPorts;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.AllAddons;
@@ -47,19 +49,14 @@ public final class TakenPorts {
      * @param ready whether the pods run and are ready; then only a hostPort counts that no choice of nodes avoids
      */
     public static List<Problem> of(String where, Stream<JsonNode> objects, boolean ready, Cluster cluster) {
-        return objects.flatMap(object -> object.has("items") ? Lists.stream(object.path("items")) : Stream.of(object))
+        return objects.flatMap(ObjectName::unlisted)
                 .flatMap(object -> problem(where, object, ready, cluster).stream())
                 .toList();
     }
 
     private static Optional<Problem> problem(String where, JsonNode object, boolean ready, Cluster cluster) {
         var kind = object.path("kind").asText();
-        var pod = object.at(
-                switch (kind) {
-                    case "Pod" -> "/spec";
-                    case "CronJob" -> "/spec/jobTemplate/spec/template/spec";
-                    default -> "/spec/template/spec";
-                });
+        var pod = new Doc(object).pod(kind).node().path("spec");
         if (pod.findValue("hostPort") == null && !pod.path("hostNetwork").asBoolean()) {
             return Optional.empty();
         }

@@ -3,6 +3,8 @@ package io.kha.internal.recipe.workloads;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.util.JsonTrees;
@@ -46,12 +48,9 @@ public final class RepairExcuse {
     }
 
     public boolean covers(String kind, JsonNode workload) {
-        // A Job's status has no generation.
-        boolean unseen = !kind.equals("Job")
-                && workload.at("/status/observedGeneration").asLong()
-                        < workload.at("/metadata/generation").asLong();
+        boolean unseen = !new RolloutStatus(kind, new Doc(workload)).isObserved();
         boolean fails = Stream.of("ReplicaFailure", "FailureTarget", "Failed")
-                .anyMatch(type -> !ReadyWorkloads.condition(workload, type).isMissingNode());
+                .anyMatch(type -> new Doc(workload).condition(type).has());
         if (out.isEmpty() || unseen || fails) {
             return false;
         }
@@ -78,8 +77,7 @@ public final class RepairExcuse {
     }
 
     private boolean waitsForNode(Pod pod) {
-        var scheduled = ReadyWorkloads.condition(pod.json, "PodScheduled");
-        if (!scheduled.path("reason").asText().equals("Unschedulable")) {
+        if (!new Doc(pod.json).condition("PodScheduled").text("reason").equals("Unschedulable")) {
             return false;
         }
         var nodes = Lists.grouped(items(ApiLists.NODES.path()).toList(), ApiLists::name);

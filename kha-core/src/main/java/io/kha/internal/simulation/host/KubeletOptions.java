@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.host;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.internal.model.InitializedNodes;
+import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.testing.SimulatedHost;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.internal.model.InitializedNodes;
+import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.Selectors;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package io.kha.internal.simulation.objects;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.objects.Kinds;
 import io.kha.internal.simulation.base.Json;
 import io.kha.transport.ApiAnswer;
 import java.util.Arrays;
@@ -66,7 +66,7 @@ public final class ApiKinds {
                         kind.at("/spec/names/plural").asText(),
                         kind.at("/spec/names/kind").asText(),
                         kind.at("/spec/scope").asText().equals("Namespaced")));
-        if (!ObjectChanges.isBuiltIn(version)) { // a chart from a repository is empty here, so the CRDs that others use may be absent
+        if (!Kinds.isStrategic(version)) { // a chart from a repository is empty here, so the CRDs that others use may be absent
             objects.all().values().stream()
                     .filter(it -> it.path("apiVersion").asText().equals(version) && it.at("/metadata/annotations").has("meta.helm.sh/release-name"))
                     .map(it -> it.path("kind").asText())

@@ -3,13 +3,13 @@ package io.kha.k8s.internal.application;
 import io.kha.KhaException;
 import io.kha.Version;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
 import io.kha.k8s.internal.client.Change;
 import io.kha.k8s.internal.client.Deadlines;
 import io.kha.k8s.internal.client.Direct;
 import io.kha.k8s.internal.client.Request;
 import io.kha.k8s.internal.client.RetriedRequests;
 import io.kha.k8s.internal.client.Wait;
-import io.kha.k8s.internal.objects.Kinds;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.TransportException;
@@ -107,7 +107,7 @@ public final class Api {
     }
 
     private Optional<Kinds.Resource> served(String version, String kind) {
-        return object((version.contains("/") ? "/apis/" : "/api/") + version).flatMap(list -> Kinds.served(list, kind));
+        return object(Kinds.discovery(version)).flatMap(list -> Kinds.served(list, kind));
     }
 
     /** The versions of a group; of the first group when it is empty. */

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.application;
 
 import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.transport.Content;
@@ -96,7 +97,7 @@ public record ControllerRoll(Api api, Workload controller, Function<String, KhaE
     /** Other owners' pods may have the same labels. */
     private List<Doc> pods() {
         var now = now();
-        return api.list(Workload.pods(controller.namespace(), Workload.labels(now))).stream()
+        return api.list(Kinds.pods(controller.namespace(), Workload.labels(now))).stream()
                 .filter(pod -> !Pods.leaving(pod)
                         && pod.at("metadata", "ownerReferences").items().stream()
                                 .anyMatch(owner -> owner.text("uid").equals(now.text("metadata", "uid"))))

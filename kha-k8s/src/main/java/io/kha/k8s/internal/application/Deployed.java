@@ -2,9 +2,9 @@ package io.kha.k8s.internal.application;
 
 import io.kha.Version;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.objects.Desired;
-import io.kha.k8s.internal.objects.Kinds;
 import io.kha.k8s.internal.objects.ManifestText;
 import io.kha.transport.Op;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public record Deployed(List<Workload> workloads, List<String> notes, List<Doc> o
             all.add(desired);
             Workload.of(object, desired.path()).ifPresent(workloads::add);
         }
-        Kinds.inOrder(all, desired -> op(api, version, desired)).forEach(api::carryOut);
+        Desired.inOrder(all, desired -> List.of(op(api, version, desired))).forEach(api::carryOut);
         return new Deployed(workloads, notes, objects);
     }
 
@@ -49,7 +49,7 @@ public record Deployed(List<Workload> workloads, List<String> notes, List<Doc> o
         for (var object : objects) {
             var selector = object.at("spec", "selector").texts();
             var namespace = object.text("metadata", "namespace");
-            var pods = Workload.pods(namespace.isEmpty() ? "default" : namespace, selector);
+            var pods = Kinds.pods(namespace.isEmpty() ? "default" : namespace, selector);
             if (object.text("kind").equals("Service")
                     && !selector.isEmpty()
                     && api.list(pods).isEmpty()) {

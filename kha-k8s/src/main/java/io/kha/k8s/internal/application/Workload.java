@@ -1,12 +1,13 @@
 package io.kha.k8s.internal.application;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.k8s.internal.json.Pods;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * An object of a manifest that keeps pods running, or a single pod.
@@ -33,55 +34,17 @@ public record Workload(String kind, String namespace, String name, String path) 
 
     /** Whether all of its pods are made from the present template, and ready. */
     boolean ready(Doc now) {
-        var status = now.at("status");
-        var wanted = now.number("spec", "replicas");
-        if (status.number("observedGeneration") < now.number("metadata", "generation") && !kind.equals("Pod")) {
-            return false;
-        }
-        return switch (kind) {
-            case "Deployment" -> {
-                var updated = status.number("updatedReplicas");
-                yield updated >= wanted
-                        && status.number("replicas") <= updated
-                        && status.number("availableReplicas") >= updated;
-            }
-            case "DaemonSet" -> {
-                var nodes = status.number("desiredNumberScheduled");
-                yield status.number("numberAvailable") >= nodes
-                        && (onDelete(now) || status.number("updatedNumberScheduled") >= nodes);
-            }
-            case "StatefulSet" ->
-                status.number("readyReplicas") >= wanted
-                        && (onDelete(now)
-                                || now.number("spec", "updateStrategy", "rollingUpdate", "partition") > 0
-                                || status.text("updateRevision").equals(status.text("currentRevision")));
-            case "Pod" -> Pods.ready(now) || status.text("phase").equals("Succeeded");
-            default -> status.number("readyReplicas") >= wanted;
-        };
-    }
-
-    private static boolean onDelete(Doc now) {
-        return now.text("spec", "updateStrategy", "type").equals("OnDelete");
+        return kind.equals("Pod")
+                ? Pods.ready(now) || now.text("status", "phase").equals("Succeeded")
+                : new RolloutStatus(kind, now).serves();
     }
 
     /** Its pods that are not ready. */
     List<Doc> unready(Api api, Doc now) {
-        var pods = kind.equals("Pod") ? List.of(now) : api.list(pods(now));
+        var pods = kind.equals("Pod") ? List.of(now) : api.list(Kinds.pods(namespace, labels(now)));
         return pods.stream()
                 .filter(pod -> !Pods.ready(pod) && !Pods.leaving(pod))
                 .toList();
-    }
-
-    private String pods(Doc now) {
-        return pods(namespace, labels(now));
-    }
-
-    /** The path of the list of pods with some labels. */
-    static String pods(String namespace, Map<String, String> labels) {
-        return "/api/v1/namespaces/" + namespace + "/pods?labelSelector="
-                + labels.entrySet().stream()
-                        .map(label -> label.getKey() + "%3D" + label.getValue())
-                        .collect(Collectors.joining(","));
     }
 
     public static Map<String, String> labels(Doc now) {

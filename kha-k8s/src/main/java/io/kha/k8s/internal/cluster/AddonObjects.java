@@ -4,10 +4,11 @@ import io.kha.Addon;
 import io.kha.Cluster;
 import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Installed;
+import io.kha.internal.objects.Kinds;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.objects.Desired;
-import io.kha.k8s.internal.objects.Kinds;
 import io.kha.k8s.internal.objects.ManifestText;
 import io.kha.k8s.internal.objects.NodeAddresses;
 import io.kha.step.ClusterApi;
@@ -61,6 +62,11 @@ final class AddonObjects {
 
         private Optional<Kinds.Resource> served(Seen api) {
             return Doc.object(api, discovery()).flatMap(list -> Kinds.served(list, kind()));
+        }
+
+        /** What can be read of it without knowing the API's kinds. */
+        String firstRead() {
+            return foreign ? discovery() : assumed.path();
         }
 
         Desired in(Seen api) {
@@ -229,7 +235,7 @@ final class AddonObjects {
     /** Whether an add-on may mean this object, in a version that the API does not have yet. */
     boolean mayMean(Installed installed, Seen api) {
         return all().anyMatch(item -> item.kind().equals(installed.kind())
-                && item.object().name().equals(installed.name())
+                && item.object().name().equals(installed.object().name())
                 && item.isUnknownTo(api));
     }
 

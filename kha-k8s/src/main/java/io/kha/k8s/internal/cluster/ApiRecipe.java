@@ -1,11 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
-import static io.kha.step.Placement.on;
-
 import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
-import io.kha.Host;
 import io.kha.Manifests;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.StepId;
@@ -19,7 +16,7 @@ import io.kha.step.Seen;
 import io.kha.step.StatusPart;
 import io.kha.step.Step;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** All that kha does on the API of a cluster: its steps with the clusters that need them, its checks, and the parts of a status. */
 public final class ApiRecipe {
@@ -27,40 +24,46 @@ public final class ApiRecipe {
 
     /** The steps, in their order. */
     public List<Placement> placements() {
-        Function<Cluster, List<Host>> api = cluster -> List.of(Fleet.API);
+        Predicate<Cluster> kubeadm = it -> it.binaries().isEmpty();
+        Predicate<Cluster> kubeProxy = it -> it.serviceProxy().isKubeProxy();
+        Predicate<Cluster> serverSideApply = it -> ApiRelease.of(it).hasServerSideApply();
+        Predicate<Cluster> coreDns = it -> ApiRelease.of(it).hasCoreDns();
+        Predicate<Cluster> dns = it -> Addons.hasDns(it) && hasNetwork(it);
+        var spreadDns = dns.and(it -> NodesReady.nodes(it).size() > 1);
         var cloud = new Manifest(StepId.CLOUD_CONTROLLER, "the cloud's controller", ClusterApi::cloudManifest);
         var flannel = new Manifest(StepId.NETWORK_FLANNEL, "flannel", ClusterApi::networkManifest);
         var network = new Manifest(StepId.NETWORK_MANIFEST, "the pods' network", ClusterApi::networkManifest);
         var today = List.of(
-                on(kubeadm(ClusterInfoEndpoint::where), new ClusterInfoEndpoint())
+                on(kubeadm.and(ClusterInfoEndpoint::isNeeded), new ClusterInfoEndpoint())
                         .after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id()),
-                on(kubeadm(KubeProxySettings::where), new KubeProxySettings()),
-                on(kubeadm(ApiRecipe::withKubeProxy), new KubeProxyEndpoint()),
-                on(kubeadm(ApiRecipe::withoutKubeProxy), new KubeProxyAbsent()),
-                on(ApiRecipe::withCloudController, cloud),
-                on(ApiRecipe::withFlannel, flannel),
-                on(ApiRecipe::withManifest, network),
-                on(ApiRecipe::withAddonManifests, new ManifestsNoted(manifests, List.of(cloud, flannel, network))),
-                on(ApiRecipe::withServerSideApply, new FieldsNoted(manifests)),
-                on(ApiRecipe::withServerSideApply, new ManifestsRemoved(manifests)),
-                on(ApiRecipe::withServerSideApply, new NamespacesLabelled()),
-                on(ApiRecipe::withNetwork, new NodesReady())
+                on(kubeadm.and(KubeProxySettings::isNeeded), new KubeProxySettings()),
+                on(kubeadm.and(kubeProxy), new KubeProxyEndpoint()),
+                on(kubeadm.and(kubeProxy.negate()), new KubeProxyAbsent()),
+                on(ApiRecipe::hasCloudManifest, cloud),
+                on(FlannelHealthy::wanted, flannel),
+                on(it -> it.network().manifest().isPresent(), network),
+                on(it -> !AllAddons.manifests(it).isEmpty(), new ManifestsNoted(manifests, List.of(cloud, flannel, network))),
+                on(serverSideApply, new FieldsNoted(manifests)),
+                on(serverSideApply, new ManifestsRemoved(manifests)),
+                on(serverSideApply, new NamespacesLabelled()),
+                on(ApiRecipe::hasNetwork, new NodesReady())
                         .after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id()),
-                on(ApiRecipe::fromBinaries, new MastersLabelled()),
-                on(ApiRecipe::withCloudAndNetwork, new CloudInitialized()),
+                on(kubeadm.negate(), new MastersLabelled()),
+                on(ApiRecipe::hasCloudAndNetwork, new CloudInitialized()),
                 on(
-                        ApiRecipe::fromBinaries,
+                        kubeadm.negate(),
                         new Manifest(
                                 StepId.BINARIES_ADDONS, "rights on kubelets, and the cluster's DNS", Addons::manifest)),
-                on(kubeadm(ApiRecipe::withKubeProxy), AddonReady.kubeProxy())
+                on(kubeadm.and(kubeProxy), AddonReady.kubeProxy())
                         .after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id()),
-                on(ApiRecipe::withFlannel, AddonReady.flannel()),
-                on(ApiRecipe::withCoreDns, new DnsSet()),
-                on(ApiRecipe::withDns, AddonReady.dns()),
-                on(kubeadm(ApiRecipe::withOneDnsPod), new DnsReplicas()),
-                on(ApiRecipe::withSeveralNodes, new DnsSpread()),
+                on(FlannelHealthy::wanted, AddonReady.flannel()),
+                on(coreDns.and(Addons::hasDns), new DnsSet()),
+                on(dns, AddonReady.dns()),
+                // kubeadm makes one pod of kube-dns, and from 1.11 on two of CoreDNS.
+                on(kubeadm.and(spreadDns).and(coreDns.negate()), new DnsReplicas()),
+                on(spreadDns, new DnsSpread()),
                 // Last, because these pods work for up to ten seconds before a probe tells.
-                on(kubeadm(api), new ControlPlaneReady()).after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id()));
+                on(kubeadm, new ControlPlaneReady()).after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id()));
         return today.stream().map(OlderApi::of).toList();
     }
 
@@ -73,83 +76,32 @@ public final class ApiRecipe {
                 new ManifestsReady(addon, manifests));
     }
 
-    private static List<Host> withAddonManifests(Cluster cluster) {
-        return AllAddons.manifests(cluster).isEmpty() ? List.of() : List.of(Fleet.API);
-    }
-
-    private static List<Host> withServerSideApply(Cluster cluster) {
-        return ApiRelease.of(cluster).hasServerSideApply() ? List.of(Fleet.API) : List.of();
+    private static Placement on(Predicate<Cluster> needed, Step step) {
+        return Placement.on(cluster -> needed.test(cluster) ? List.of(Fleet.API) : List.of(), step);
     }
 
     /** Without a network of kha's nodes and DNS become Ready when the caller has brought one, which nobody here knows of. */
-    private static List<Host> withNetwork(Cluster cluster) {
-        return cluster.network().kind() == Cni.Kind.NONE
-                        && cluster.network().addons().isEmpty()
-                ? withManifest(cluster)
-                : List.of(Fleet.API);
+    static boolean hasNetwork(Cluster cluster) {
+        var network = cluster.network();
+        return network.kind() != Cni.Kind.NONE
+                || !network.addons().isEmpty()
+                || network.manifest().isPresent();
     }
 
-    private static Function<Cluster, List<Host>> kubeadm(Function<Cluster, List<Host>> where) {
-        return cluster -> cluster.binaries().isEmpty() ? where.apply(cluster) : List.of();
-    }
-
-    private static List<Host> fromBinaries(Cluster cluster) {
-        return cluster.binaries().isPresent() ? List.of(Fleet.API) : List.of();
-    }
-
-    private static List<Host> withKubeProxy(Cluster cluster) {
-        return cluster.serviceProxy().isKubeProxy() ? List.of(Fleet.API) : List.of();
-    }
-
-    private static List<Host> withoutKubeProxy(Cluster cluster) {
-        return cluster.serviceProxy().isKubeProxy() ? List.of() : List.of(Fleet.API);
-    }
-
-    private static List<Host> withCloudController(Cluster cluster) {
-        return cluster.cloudProvider().flatMap(CloudProvider::controller).isPresent() ? List.of(Fleet.API) : List.of();
+    private static boolean hasCloudManifest(Cluster cluster) {
+        return cluster.cloudProvider().flatMap(CloudProvider::controller).isPresent();
     }
 
     /** A controller need not run on nodes that are not Ready. */
-    private static List<Host> withCloudAndNetwork(Cluster cluster) {
-        return cluster.cloudProvider().flatMap(CloudProvider::controllerChart).isPresent()
-                        || !withCloudController(cluster).isEmpty()
-                ? withNetwork(cluster)
-                : List.of();
-    }
-
-    static boolean hasNetwork(Cluster cluster) {
-        return !withNetwork(cluster).isEmpty();
+    private static boolean hasCloudAndNetwork(Cluster cluster) {
+        var chart = cluster.cloudProvider().flatMap(CloudProvider::controllerChart);
+        return (chart.isPresent() || hasCloudManifest(cluster)) && hasNetwork(cluster);
     }
 
     /** Whether new pods can be waited for: no host is absent, and no cloud's controller is awaited. */
     static boolean nodesTakePods(Seen api, Fleet fleet) {
         var hosts = fleet.cluster().hosts();
         return fleet.answering(hosts).size() == hosts.size() && !CloudInitialized.isAwaited(api, fleet);
-    }
-
-    private static List<Host> withCoreDns(Cluster cluster) {
-        return Addons.hasDns(cluster) && ApiRelease.of(cluster).hasCoreDns() ? List.of(Fleet.API) : List.of();
-    }
-
-    private static List<Host> withDns(Cluster cluster) {
-        return Addons.hasDns(cluster) ? withNetwork(cluster) : List.of();
-    }
-
-    private static List<Host> withManifest(Cluster cluster) {
-        return cluster.network().manifest().isPresent() ? List.of(Fleet.API) : List.of();
-    }
-
-    private static List<Host> withSeveralNodes(Cluster cluster) {
-        return NodesReady.nodes(cluster).size() > 1 ? withDns(cluster) : List.of();
-    }
-
-    /** kubeadm makes one pod of kube-dns, and from 1.11 on two of CoreDNS. */
-    private static List<Host> withOneDnsPod(Cluster cluster) {
-        return ApiRelease.of(cluster).hasCoreDns() ? List.of() : withSeveralNodes(cluster);
-    }
-
-    private static List<Host> withFlannel(Cluster cluster) {
-        return FlannelHealthy.wanted(cluster) ? List.of(Fleet.API) : List.of();
     }
 
     /** What verify asks of the API. */

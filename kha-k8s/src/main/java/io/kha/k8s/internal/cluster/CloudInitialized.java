@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Host;
+import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.step.ClusterApi;
@@ -14,8 +15,6 @@ import java.time.Duration;
 
 /** {@code cloud/initialized}: waits until the controller that kha has installed has initialized the nodes, for three minutes. */
 final class CloudInitialized extends ApiStep {
-    static final String TAINT = "node.cloudprovider.kubernetes.io/uninitialized";
-
     CloudInitialized() {
         super(
                 StepId.CLOUD_INITIALIZED,
@@ -23,15 +22,10 @@ final class CloudInitialized extends ApiStep {
                 new Read.Api(NodesReady.NODES));
     }
 
-    static boolean isAwaitedBy(Doc node) {
-        return node.at("spec", "taints").items().stream()
-                .anyMatch(taint -> taint.text("key").equals(TAINT));
-    }
-
     /** Whether ordinary pods may have no node until the controller comes. Reads nothing in a cluster without a cloud provider. */
     static boolean isAwaited(Seen api, Fleet fleet) {
         return fleet.cluster().cloudProvider().isPresent()
-                && NodesAsDefined.nodes(api, fleet.cluster()).values().stream().anyMatch(CloudInitialized::isAwaitedBy);
+                && NodesAsDefined.nodes(api, fleet.cluster()).values().stream().map(Doc::node).anyMatch(InitializedNodes::isWaiting);
     }
 
     @Override
@@ -55,7 +49,7 @@ final class CloudInitialized extends ApiStep {
                         .map(Host::name)
                         .toList(),
                 0,
-                "io.kha/Initialized",
+                InitializedNodes.CONDITION,
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
     }

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
@@ -22,11 +23,11 @@ final class CloudNodes extends ApiCheck {
         NodesAsDefined.nodes(api, fleet.cluster()).forEach((host, node) -> {
             var has = node.text("spec", "providerID");
             var wanted = cloud.providerIds().getOrDefault(host.name(), has);
-            if (CloudInitialized.isAwaitedBy(node)) {
+            if (InitializedNodes.isWaiting(node.node())) {
                 findings.error(
                         host.name(),
                         "no cloud-controller-manager has initialized the node, so it has the taint "
-                                + CloudInitialized.TAINT + " and takes no ordinary pods",
+                                + InitializedNodes.TAINT + " and takes no ordinary pods",
                         (cloud.controller().isPresent()
                                                 || cloud.controllerChart().isPresent()
                                         ? "apply the cluster; if the controller runs,"

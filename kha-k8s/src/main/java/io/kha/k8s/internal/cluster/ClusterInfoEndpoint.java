@@ -2,7 +2,6 @@ package io.kha.k8s.internal.cluster;
 
 import com.google.gson.Gson;
 import io.kha.Cluster;
-import io.kha.Host;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
@@ -14,7 +13,6 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -27,8 +25,8 @@ final class ClusterInfoEndpoint extends ApiStep {
     private static final String KEY = "kubeconfig";
 
     /** Where the step is needed. */
-    static List<Host> where(Cluster cluster) {
-        return ApiRelease.of(cluster).clusterInfoHasEndpoint() ? List.of() : List.of(Fleet.API);
+    static boolean isNeeded(Cluster cluster) {
+        return !ApiRelease.of(cluster).clusterInfoHasEndpoint();
     }
 
     ClusterInfoEndpoint() {

@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.nodes.NetworkAgents;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -21,13 +22,6 @@ final class DaemonSets {
         return daemonSet.text("spec", "template", "metadata", "annotations", ObjectOps.DIGEST);
     }
 
-    /** Whether its pods are being replaced by those of its present template. */
-    static boolean rolling(Doc daemonSet) {
-        return daemonSet.number("status", "observedGeneration") < daemonSet.number("metadata", "generation")
-                || daemonSet.number("status", "updatedNumberScheduled")
-                        < daemonSet.number("status", "desiredNumberScheduled");
-    }
-
     /** Whether the user has kept it from some nodes or from all, as Calico advises for kube-proxy beside its own proxy. */
     static boolean isRestricted(Doc daemonSet) {
         var pod = daemonSet.at("spec", "template", "spec");
@@ -40,7 +34,7 @@ final class DaemonSets {
     /** Finds those of the nodes that have no pod of it that is ready. */
     static void everywhere(
             String name, Doc daemonSet, Pods pods, List<Host> nodes, String remedy, ApiCheck.Findings findings) {
-        var rolling = rolling(daemonSet);
+        var rolling = new RolloutStatus("DaemonSet", daemonSet).outdated().isPresent();
         var served = pods.onlyReady().nodes();
         for (var node : nodes) {
             if (served.contains(node.name())) {
@@ -64,7 +58,7 @@ final class DaemonSets {
     /** The loss if these objects of a network bring an agent to a cluster that has only other ones. */
     static List<Loss> besideAnother(List<Desired> network, Seen api, String step) {
         var agents = network.stream()
-                .filter(each -> each.list().matches(".*/(daemonsets|installations)") && NetworkAgents.is(each.body()))
+                .filter(each -> each.list().matches(".*/(daemonsets|installations)") && NetworkAgents.is(Doc.parse(each.body()).node()))
                 .toList();
         return Records.ifKnown(() -> agents.isEmpty()
                                 || agents.stream().anyMatch(each -> Doc.object(api, each.path())
@@ -73,7 +67,7 @@ final class DaemonSets {
                         : Doc.list(api, "/apis/apps/v1/daemonsets"))
                 .orElse(List.of())
                 .stream()
-                .filter(other -> NetworkAgents.isDaemonSet(other.toString()))
+                .filter(other -> NetworkAgents.isAgent(other.node()))
                 .limit(1)
                 .map(other ->
                         Loss.of(Loss.NETWORK, Fleet.API.name(), other.name(), step, NetworkAgents.beside(other.name())))

@@ -15,7 +15,6 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -130,23 +129,19 @@ final class DnsSpread extends ApiStep {
     /** Whether a node has joined under its old name since the pods got their places, as in a restore onto bare hosts. */
     private static boolean beforeNode(Pods pods, Stream<Doc> nodes) {
         return nodes.anyMatch(
-                node -> pods.all().stream().allMatch(pod -> made(pod).isBefore(made(node))));
-    }
-
-    private static Instant made(Doc object) {
-        return Doc.instant(object.text("metadata", "creationTimestamp"));
+                node -> pods.all().stream().allMatch(pod -> pod.created().isBefore(node.created())));
     }
 
     /** Whether a pod was made after the last rollout had ended, as a drain makes all at once. Such pods do not change the condition's time. */
     private static boolean afterRollout(Pods pods, Doc deployment) {
         var progress = deployment.condition("Progressing");
         return progress.text("reason").equals("NewReplicaSetAvailable")
-                && pods.all().stream().anyMatch(pod -> made(pod).isAfter(Doc.instant(progress.text("lastUpdateTime"))));
+                && pods.all().stream().anyMatch(pod -> pod.created().isAfter(Doc.instant(progress.text("lastUpdateTime"))));
     }
 
     /** Whether pods were made by one rollout, rather than one of them in another's place since. */
     private static boolean together(Pods pods) {
-        var made = pods.all().stream().map(DnsSpread::made).sorted().toList();
+        var made = pods.all().stream().map(Doc::created).sorted().toList();
         return !made.get(0).plus(ROLLOUT).isBefore(made.get(made.size() - 1));
     }
 

@@ -71,7 +71,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var api = PlannedFleet.advisory(fleet).seen(Fleet.API);
         var cluster = fleet.cluster();
-        var installed = Installed.in(api).values();
+        var installed = Records.installed(api).values();
         var wanted = marked(cluster).map(item -> item.in(api)).toList();
         var kept = installed.stream()
                 .filter(each -> cluster.addons().kept().contains(each.addon()))

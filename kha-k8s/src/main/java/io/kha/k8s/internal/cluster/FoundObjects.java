@@ -1,11 +1,12 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Installed;
+import io.kha.internal.objects.Kinds;
+import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.TakenOver;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
-import io.kha.k8s.internal.objects.Kinds;
-import io.kha.k8s.internal.objects.ManagedFields;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -128,7 +129,7 @@ final class FoundObjects {
         var noted = noted(stored(api), path);
         var recorded = Records.made(api, Installed.RECORD).toString();
         return hasRelease(there, "", api)
-                || (noted.has() ? !noted.text("chart").equals("made") : TakenOver.shows(there.toString(), recorded));
+                || (noted.has() ? !noted.text("chart").equals("made") : TakenOver.shows(there, recorded));
     }
 
     /** Gives these fields the values of the copy, as far as it has them. */

@@ -2,10 +2,9 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.objects.Desired;
-import io.kha.k8s.internal.objects.Kinds;
-import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import java.util.List;
@@ -38,12 +37,12 @@ final class JobRuns {
      * controller cannot be told from a new one, but they started it with each change of its manifest, so it bears another run.
      */
     private static List<String> presumed(Desired job, Seen api) {
-        return !Installed.in(api).containsKey(Kinds.identity(job.path()))
+        return !Records.installed(api).containsKey(Kinds.identity(job.path()))
                 ? List.of(job.path())
                 : List.of(
                         job.path(),
                         Doc.object(api, job.path())
-                                .map(there -> there.text("metadata", "annotations", ObjectOps.DIGEST))
+                                .map(Desired::digestOf)
                                 .orElse(job.digest()));
     }
 

@@ -2,7 +2,6 @@ package io.kha.k8s.internal.cluster;
 
 import com.google.gson.Gson;
 import io.kha.Cluster;
-import io.kha.Host;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
@@ -26,11 +25,9 @@ import java.util.TreeMap;
  */
 final class KubeProxySettings extends ApiStep {
     /** Where the step is needed. */
-    static List<Host> where(Cluster cluster) {
-        return ApiRelease.of(cluster).kubeadmConfiguresKubeProxy()
-                        || cluster.kubeadm().kubeProxy().isEmpty()
-                ? List.of()
-                : List.of(Fleet.API);
+    static boolean isNeeded(Cluster cluster) {
+        return !ApiRelease.of(cluster).kubeadmConfiguresKubeProxy()
+                && !cluster.kubeadm().kubeProxy().isEmpty();
     }
 
     KubeProxySettings() {

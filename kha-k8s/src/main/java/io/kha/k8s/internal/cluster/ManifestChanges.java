@@ -6,6 +6,7 @@ import io.kha.Secret;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
 import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.util.Lists;
@@ -13,8 +14,6 @@ import io.kha.internal.util.Shown;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.objects.ChangedFields;
 import io.kha.k8s.internal.objects.Desired;
-import io.kha.k8s.internal.objects.Kinds;
-import io.kha.k8s.internal.objects.ManagedFields;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -92,7 +91,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
         if (!others.isEmpty()) {
             existing.add(words(others));
         }
-        return Decision.of(String.join(Shown.BREAK, existing), Kinds.eachInOrder(due, this::ops));
+        return Decision.of(String.join(Shown.BREAK, existing), Desired.inOrder(due, this::ops));
     }
 
     /** How an object that is due differs, without any value. */
@@ -175,7 +174,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
     List<Op> bound() {
         var fleetNow = PlannedFleet.advisory(fleet);
         var now = new ManifestChanges(all, addon, fleetNow.seen(Fleet.API), fleetNow);
-        return Kinds.eachInOrder(
+        return Desired.inOrder(
                 all,
                 each -> Lists.concat(
                         Lists.with(

@@ -36,10 +36,7 @@ final class ManifestsApplied extends ApiStep implements Destructive {
         var own = cache.of(scope.cluster()).of(addon.name()).stream()
                 .flatMap(item -> item.assumed().passing()
                         ? Stream.of(item.assumed().path(), Records.ALL.path())
-                        : Stream.of(
-                                item.foreign()
-                                        ? item.discovery()
-                                        : item.assumed().path()))
+                        : Stream.of(item.firstRead()))
                 .distinct()
                 .<Read<?>>map(Read.Api::new)
                 .toList();

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Problem;
+import io.kha.internal.objects.Installed;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
@@ -63,7 +64,7 @@ final class ManifestsNoted extends ApiStep implements Reviewer {
         if (!found.equals(FoundObjects.stored(seen))) {
             ops.add(FoundObjects.write(found, fleet));
         }
-        var noted = Installed.in(seen);
+        var noted = Records.installed(seen);
         var all = new LinkedHashMap<>(noted);
         all.putAll(wanted);
         if (!all.equals(noted)) {
@@ -89,8 +90,8 @@ final class ManifestsNoted extends ApiStep implements Reviewer {
 
     /** The Jobs that delete themselves. */
     private List<Desired> jobs(Cluster cluster) {
-        return AllAddons.manifests(cluster).stream()
-                .flatMap(addon -> cache.of(cluster).of(addon.name()).stream())
+        return cache.of(cluster)
+                .all()
                 .map(AddonObjects.Item::assumed)
                 .filter(Desired::passing)
                 .distinct()

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -77,10 +78,6 @@ final class ManifestsReady extends ApiStep {
                                                 .isEmpty());
     }
 
-    static boolean canWait(Seen api, Fleet fleet) {
-        return RepairWaits.othersAnswer(fleet) && !CloudInitialized.isAwaited(api, fleet);
-    }
-
     private static Optional<String> lack(Item item, Seen api, Fleet fleet, UnaryOperator<String> get) {
         return await(item, Duration.ZERO, fleet.cluster())
                 .flatMap(wait -> Doc.object(api, item.assumed().path()).flatMap(object -> {
@@ -104,7 +101,7 @@ final class ManifestsReady extends ApiStep {
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
-        if (!addon.waits() || !canWait(seen, fleet)) {
+        if (!addon.waits() || !RolloutStatus.canBeAwaited(fleet)) {
             return Decision.satisfied();
         }
         var lacks = new ArrayList<String>();

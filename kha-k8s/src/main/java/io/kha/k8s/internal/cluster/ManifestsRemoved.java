@@ -9,7 +9,9 @@ import io.kha.internal.nodes.NetworkAgents;
 import io.kha.internal.objects.Deletion;
 import io.kha.internal.objects.Deletion.Turn;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.objects.ObjectName;
+import io.kha.internal.objects.Installed;
+import io.kha.internal.objects.Kinds;
+import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
@@ -19,8 +21,6 @@ import io.kha.internal.step.StepSeries;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Pods;
-import io.kha.k8s.internal.objects.Kinds;
-import io.kha.k8s.internal.objects.ManagedFields;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -89,7 +89,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
     }
 
     private Removal removal(Seen seen, Cluster cluster) {
-        var noted = Installed.in(seen);
+        var noted = Records.installed(seen);
         if (noted.isEmpty() || !cache.of(cluster).isWhole()) {
             return new Removal(Map.of(), Map.of(), List.of(), List.of(), List.of());
         }
@@ -120,7 +120,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             Doc.object(seen, each.path())
                     .filter(ObjectOps::isMarked)
                     .filter(object -> !identities.contains(each.identity()))
-                    .filter(object -> !each.kind().equals("Namespace") || !SYSTEM.contains(each.name()))
+                    .filter(object -> !each.kind().equals("Namespace") || !SYSTEM.contains(each.object().name()))
                     .ifPresent(object ->
                             (FoundObjects.includes(each.path(), object, seen) ? returned : deleted).put(each, object));
         }
@@ -218,10 +218,10 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         if (each.kind().equals("Namespace")) {
             var charts = Lists.only(Chart.class, AllAddons.of(cluster)).stream();
             return Stream.concat(staying.stream().map(Kinds::namespace), charts.map(Chart::namespace))
-                    .anyMatch(each.name()::equals);
+                    .anyMatch(each.object().name()::equals);
         }
         return each.kind().equals("CustomResourceDefinition")
-                && staying.stream().map(Kinds::definition).anyMatch(each.name()::equals);
+                && staying.stream().map(Kinds::definition).anyMatch(each.object().name()::equals);
     }
 
     /** Deletes the objects of a turn, and then waits for those that take their time. */
@@ -229,7 +229,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         var deletes = new ArrayList<Op>();
         var waits = new ArrayList<Op>();
         objects.forEach((each, live) -> {
-            if (Turn.of(ObjectName.of(live.node(), "")) == turn) {
+            if (Turn.of(each.object()) == turn) {
                 if (!Pods.leaving(live)) {
                     deletes.add(ObjectOps.deleteWithDependents("delete " + each, each.path(), live));
                 }
@@ -260,7 +260,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 .filter(addon -> !present.contains(addon))
                 .forEach(addon -> losses.add(loss(Loss.ADDON, addon, "the add-on is removed")));
         removal.deleted().entrySet().stream()
-                .filter(each -> NetworkAgents.is(each.getValue().toString()))
+                .filter(each -> NetworkAgents.is(each.getValue().node()))
                 .map(each -> loss(Loss.NETWORK, each.getKey().addon(), NetworkAgents.LOST))
                 .distinct()
                 .forEach(losses::add);
@@ -276,17 +276,13 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                                     && !ManagedFields.at(copy, field).equals(ManagedFields.at(there, field)))) {
                         losses.add(loss(
                                 Loss.OBJECT_DATA,
-                                name(each),
+                                each.object().toString(),
                                 "what the add-on " + each.addon()
                                         + " has set goes back to what it was before kha took the object over"));
                         losses.addAll(ObjectUpdate.scaledAway(copy, there, seen, id()));
                     }
                 }));
         return losses;
-    }
-
-    private static String name(Installed each) {
-        return (each.namespace().isEmpty() ? "" : each.namespace() + "/") + each.kind() + "/" + each.name();
     }
 
     private Loss loss(String kind, String name, String what) {

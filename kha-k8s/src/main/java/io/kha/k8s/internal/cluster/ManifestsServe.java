@@ -2,14 +2,15 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.k8s.internal.objects.Desired;
-import io.kha.k8s.internal.objects.Kinds;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -32,11 +33,7 @@ final class ManifestsServe extends ApiCheck {
 
     @Override
     List<String> paths(Cluster cluster) {
-        var objects = AllAddons.manifests(cluster).stream()
-                .flatMap(addon -> cache.of(cluster).of(addon.name()).stream())
-                .map(item -> item.foreign() ? item.discovery() : item.assumed().path())
-                .distinct()
-                .toList();
+        var objects = cache.of(cluster).all().map(Item::firstRead).distinct().toList();
         return Lists.concat(
                 objects, RepairWaits.reads(cluster).stream().map(Read.Api::path).toList());
     }
@@ -45,11 +42,7 @@ final class ManifestsServe extends ApiCheck {
     void find(Seen api, Fleet fleet, Findings findings) {
         var objects = cache.of(fleet.cluster());
         // For all add-ons together, because a check has only a few rounds of reads.
-        ManifestsDrift.changes(
-                AllAddons.manifests(fleet.cluster()).stream()
-                        .flatMap(addon -> objects.in(addon.name(), api).stream())
-                        .toList(),
-                api);
+        ManifestsDrift.changes(objects.all().map(item -> item.in(api)).toList(), api);
         for (var addon : AllAddons.manifests(fleet.cluster())) {
             var name = "the add-on " + addon.name();
             if (objects.refusal(addon.name()).orElse(null) instanceof Decision.Refused refused) {
@@ -87,7 +80,7 @@ final class ManifestsServe extends ApiCheck {
                 findings.warning(Sign.DIFFERS, "", what, "apply the cluster");
             }
         }
-        if (!ManifestsReady.canWait(api, fleet)) {
+        if (!RolloutStatus.canBeAwaited(fleet)) {
             return; // other checks tell why
         }
         for (var item : items) {

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.Symptom.Sign;
@@ -91,7 +92,7 @@ final class NodesAsDefined extends ApiCheck {
     private static boolean isTainted(Doc node) {
         return node.at("spec", "taints").items().stream()
                 .anyMatch(taint -> !taint.text("key").startsWith("node.kubernetes.io/")
-                        && !taint.text("key").equals(CloudInitialized.TAINT));
+                        && !taint.text("key").equals(InitializedNodes.TAINT));
     }
 
     /** The nodes that the definition's hosts have. */

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Installed;
 import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -13,6 +14,7 @@ import io.kha.transport.Read;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -40,11 +42,15 @@ final class Records {
         return all;
     }
 
+    static Map<String, Installed> installed(Seen api) {
+        return Installed.of(all(api).getOrDefault(Installed.RECORD, List.of()));
+    }
+
     /** When a record was first written; the epoch if the cluster has none. */
     static Instant made(Seen api, String name) {
         return Doc.list(api, ALL.path()).stream()
                 .filter(map -> map.name().equals(PREFIX + name))
-                .map(map -> Doc.instant(map.text("metadata", "creationTimestamp")))
+                .map(Doc::created)
                 .findFirst()
                 .orElse(Instant.EPOCH);
     }

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.objects;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.util.Quantities;
 import io.kha.internal.util.SecretRule;
 import java.util.ArrayList;

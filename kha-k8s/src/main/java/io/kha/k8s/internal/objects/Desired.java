@@ -3,13 +3,17 @@ package io.kha.k8s.internal.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -81,10 +85,11 @@ public record Desired(String name, String list, String path, String digest, Stri
     private static Doc annotated(Doc object, String digest) {
         var copy = object.copy();
         copy.edit("metadata", "annotations").put(ObjectOps.DIGEST, digest);
-        // No apply removes a key that came as stringData.
-        boolean secret =
-                object.text("apiVersion").equals("v1") && object.text("kind").equals("Secret");
-        return secret ? Doc.parse(ObjectChanges.encoded(copy.toString())) : copy;
+        if (object.text("apiVersion").equals("v1") && object.kind().equals("Secret")) {
+            // No apply removes a key that came as stringData. What is no string stays, for the API to refuse.
+            ObjectChanges.encoded(copy.edit(), JsonNode::isTextual);
+        }
+        return copy;
     }
 
     /** The name without kind and namespace. */
@@ -117,8 +122,7 @@ public record Desired(String name, String list, String path, String digest, Stri
 
     /** Its name among the things that a plan destroys. */
     public String lossName() {
-        var namespace = Kinds.namespace(path);
-        return (namespace.isEmpty() ? "" : namespace + "/") + name.substring(0, name.indexOf(' ')) + "/" + id();
+        return Kinds.name(name.substring(0, name.indexOf(' ')), path).toString();
     }
 
     /** The names of the fields of its spec or data that have another value in the object that is there. */
@@ -149,6 +153,28 @@ public record Desired(String name, String list, String path, String digest, Stri
         return exists.getAsBoolean()
                 ? ObjectOps.merge("apply " + name, path, sent)
                 : ObjectOps.create("apply " + name, list, path, sent);
+    }
+
+    /** The operations on the objects of a manifest. After CRDs follows a wait until the API knows their kinds. */
+    public static List<Op> inOrder(List<Desired> objects, Function<Desired, List<Op>> operations) {
+        var ops = new ArrayList<Op>();
+        var kinds = objects.stream()
+                .filter(object -> object.list().endsWith("/customresourcedefinitions"))
+                .toList();
+        for (var object : objects) {
+            ops.addAll(operations.apply(object));
+            if (!kinds.isEmpty() && object.equals(kinds.get(kinds.size() - 1))) {
+                ops.add(new Op.AwaitCondition(
+                        "the API knows the new kinds",
+                        object.list(),
+                        kinds.stream().map(Desired::id).toList(),
+                        0,
+                        "Established",
+                        Duration.ofMinutes(1),
+                        Duration.ofSeconds(1)));
+            }
+        }
+        return ops;
     }
 
     /** The same under another name in plans. */

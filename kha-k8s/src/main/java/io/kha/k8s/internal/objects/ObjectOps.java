@@ -2,6 +2,7 @@ package io.kha.k8s.internal.objects;
 
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
+import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.ObjectName;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -11,11 +12,7 @@ import java.util.Map;
 
 /** Requests that change one object. */
 public final class ObjectOps {
-    /** The annotation that carries the digest of what kha made an object from. */
-    public static final String DIGEST = "io.kha/digest";
-
-    /** The field manager of kha's applies. */
-    static final String MANAGER = "kha";
+    public static final String DIGEST = ManagedFields.DIGEST_KEY;
 
     private ObjectOps() {}
 
@@ -57,7 +54,7 @@ public final class ObjectOps {
 
     /** Makes an object what it should be, whoever else has set the same fields; creates it when it is not there. */
     public static Op.Api apply(String what, String path, Content body) {
-        return apply(what, path, MANAGER, body);
+        return apply(what, path, ManagedFields.MANAGER, body);
     }
 
     /** The same in the name of another field manager. */

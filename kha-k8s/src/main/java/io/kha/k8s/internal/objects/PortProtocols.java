@@ -2,6 +2,7 @@ package io.kha.k8s.internal.objects;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
 import java.util.stream.Stream;
 
 /**
@@ -22,19 +23,13 @@ final class PortProtocols {
     }
 
     private static Stream<Doc> ports(Doc object) {
-        if (!Kinds.isOwn(object)) {
+        if (!Kinds.isOwn(object.text("apiVersion"))) {
             return Stream.empty();
         }
         if (object.text("kind").equals("Service")) {
             return object.at("spec", "ports").items().stream();
         }
-        var pod =
-                switch (object.text("kind")) {
-                    case "Pod" -> object;
-                    case "PodTemplate" -> object.at("template");
-                    case "CronJob" -> object.at("spec", "jobTemplate", "spec", "template");
-                    default -> object.at("spec", "template");
-                };
+        var pod = object.kind().equals("PodTemplate") ? object.at("template") : object.pod(object.kind());
         return Stream.of("initContainers", "containers")
                 .flatMap(list -> pod.at("spec", list).items().stream())
                 .flatMap(container -> container.at("ports").items().stream());

@@ -15,6 +15,7 @@ import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Installed;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.ApiServer;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.kha.Version;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Kinds;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Yamls;
 import io.kha.transport.Content;

@@ -1,18 +1,19 @@
-package io.kha.k8s.internal.objects;
+package io.kha.internal.objects;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.objects.Doc;
-import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +23,13 @@ import java.util.stream.Stream;
  * list {@code k:} with the item's key or {@code v:} with its value.
  */
 public final class ManagedFields {
-    public static final List<String> DIGEST = List.of("f:metadata", "f:annotations", "f:" + ObjectOps.DIGEST);
+    /** The annotation with the digest of what kha made an object from. */
+    public static final String DIGEST_KEY = "io.kha/digest";
+
+    public static final List<String> DIGEST = List.of("f:metadata", "f:annotations", "f:" + DIGEST_KEY);
+
+    /** The manager of kha's applies. */
+    public static final String MANAGER = "kha";
 
     /** The manager of what kha sets before an apply. */
     public static final String PREPARING = "kha-preparing";
@@ -35,7 +42,7 @@ public final class ManagedFields {
     }
 
     public static boolean isKhas(Doc entry) {
-        return entry.text("manager").equals(ObjectOps.MANAGER)
+        return entry.text("manager").equals(MANAGER)
                 && entry.text("operation").equals("Apply");
     }
 
@@ -96,31 +103,50 @@ public final class ManagedFields {
 
     /** The value of a field. */
     public static Doc at(Doc object, List<String> field) {
-        var now = object;
+        var now = object.node();
         for (var key : field) {
-            now = key.startsWith("f:")
-                    ? now.at(key.substring(2))
-                    : ObjectChanges.item(
-                                    key, now.items().stream(), item -> item.text(), (item, name) -> item.text(name))
-                            .orElse(Doc.NOTHING);
+            now = child(now, key);
         }
-        return now;
+        return new Doc(now);
+    }
+
+    /** What one key leads to. A manifest may leave a part of an item's key to its default, such as a port's TCP; a full match goes first. */
+    static JsonNode child(JsonNode parent, String key) {
+        if (key.startsWith("f:") || key.equals(".")) {
+            return key.equals(".") ? JSON.missingNode() : parent.path(key.substring(2));
+        }
+        var id = new Doc(JsonTrees.orMissing(key.substring(2)));
+        var parts = id.texts();
+        BiPredicate<String, String> fits =
+                (given, text) -> given.equals(text) || (given.isEmpty() && parts.size() > 1 && !text.matches("UDP|SCTP"));
+        return Lists.stream(parent)
+                .map(Doc::new)
+                .filter(item -> item.text().equals(id.text())
+                        && parts.keySet().stream().allMatch(part -> fits.test(item.text(part), id.text(part))))
+                .min(Comparator.comparingLong(item ->
+                        parts.keySet().stream().map(item::text).filter(String::isEmpty).count()))
+                .map(Doc::node)
+                .orElse(JSON.missingNode());
     }
 
     /** A field's name for people. It ends at the first item of a list that an object lacks, because that goes as a whole. */
     public static String name(List<String> field, Doc object) {
-        var name = new StringBuilder();
+        var name = "";
         for (int i = 0; i < field.size(); i++) {
-            if (field.get(i).startsWith("f:")) {
-                name.append(i == 0 ? "" : ".").append(field.get(i).substring(2));
-                continue;
-            }
-            name.append(ObjectChanges.item(field.get(i)));
-            if (!at(object, field.subList(0, i + 1)).has()) {
+            name = name(name, field.get(i));
+            if (!field.get(i).startsWith("f:") && !at(object, field.subList(0, i + 1)).has()) {
                 break;
             }
         }
-        return name.toString();
+        return name;
+    }
+
+    static String name(String above, String key) {
+        if (key.startsWith("f:")) {
+            return (above.isEmpty() ? "" : above + ".") + key.substring(2);
+        }
+        var id = Doc.parse(key.substring(2));
+        return above + "[" + String.join("/", id.texts().values()) + id.text() + "]";
     }
 
     /** These fields of a value, with the keys of the items that they are in. */

@@ -1,10 +1,6 @@
-package io.kha.k8s.internal.objects;
+package io.kha.internal.objects;
 
 import io.kha.KhaException;
-import io.kha.internal.objects.Doc;
-import io.kha.transport.Op;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,9 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Where the API has the objects of a manifest. Knows Kubernetes' own kinds, and those that the manifest defines itself. */
 public final class Kinds {
@@ -77,8 +73,9 @@ public final class Kinds {
     private static final String NAME = "(?!\\.+$)[!-~&&[^/?#%,=&\\\\]]+";
 
     /** The form of an object's path. */
-    public static final String OBJECT_PATH =
-            "/(?:api|apis/(?<group>[^/]+))/[^/]+(?:/namespaces/(?<namespace>[^/]+))?/(?<plural>[^/]+)/(?<name>[^/]+)";
+    static final String OBJECT_PATH =
+            "/apis?/(?<version>(?<=/api/)[^/]+|(?<=/apis/)(?<group>[^/]+)/[^/]+)"
+                    + "(?:/namespaces/(?<namespace>[^/]+))?/(?<plural>[^/]+)/(?<name>[^/]+)";
 
     private static final Pattern PATH = Pattern.compile(OBJECT_PATH);
 
@@ -106,10 +103,9 @@ public final class Kinds {
     public record Resource(String plural, boolean namespaced) {
 
         /** The path of the list that an object belongs to. */
-        String list(String apiVersion, String namespace) {
-            var root = apiVersion.contains("/") ? "/apis/" : "/api/";
+        public String list(String apiVersion, String namespace) {
             var space = namespaced ? "/namespaces/" + (namespace.isEmpty() ? "default" : namespace) : "";
-            return root + apiVersion + space + "/" + plural;
+            return discovery(apiVersion) + space + "/" + plural;
         }
     }
 
@@ -118,17 +114,12 @@ public final class Kinds {
         return Optional.ofNullable(defined.get(group(apiVersion) + "/" + kind));
     }
 
-    private static Optional<Resource> own(String apiVersion, String kind) {
-        return GROUPS.contains(group(apiVersion))
-                ? Optional.of(new Resource(plural(kind), !CLUSTER_WIDE.contains(kind)))
-                : Optional.empty();
-    }
-
     /** The kind of an object, if Kubernetes or the manifest defines it. */
     public Optional<Resource> known(Doc object) {
         var kind = object.text("kind");
         var version = object.text("apiVersion");
-        return defined(version, kind).or(() -> own(version, kind));
+        return defined(version, kind).or(() -> Optional.of(new Resource(plural(kind), !CLUSTER_WIDE.contains(kind)))
+                .filter(any -> isOwn(version)));
     }
 
     /** Where an object of a kind that nobody has defined yet is likely to be. */
@@ -159,7 +150,7 @@ public final class Kinds {
     /** What the paths of one object have in common: it may have several versions, and in Kubernetes' own groups it may have moved. */
     public static String identity(String path) {
         var parts = parts(path);
-        return (isOwn(path) ? "" : parts.group("group")) + "/" + namespace(path) + "/" + parts.group("plural") + "/"
+        return (isOwn(parts.group("version")) ? "" : parts.group("group")) + "/" + namespace(path) + "/" + parts.group("plural") + "/"
                 + parts.group("name");
     }
 
@@ -168,13 +159,20 @@ public final class Kinds {
         return Objects.requireNonNullElse(parts(path).group("namespace"), "");
     }
 
-    /** Whether the object of a path is of one of Kubernetes' own kinds. */
-    public static boolean isOwn(String path) {
-        return GROUPS.contains(Objects.requireNonNullElse(parts(path).group("group"), ""));
+    /** Whether a version belongs to one of Kubernetes' own groups. */
+    public static boolean isOwn(String apiVersion) {
+        return GROUPS.contains(group(apiVersion));
     }
 
-    static boolean isOwn(Doc object) {
-        return GROUPS.contains(group(object.text("apiVersion")));
+    /** Whether lists are merged by their keys. Helm treats an APIService like a custom resource. */
+    public static boolean isStrategic(String apiVersion) {
+        return isOwn(apiVersion) && !apiVersion.startsWith("apiregistration.");
+    }
+
+    /** The name of the object of a path. */
+    public static ObjectName name(String kind, String path) {
+        var parts = parts(path);
+        return new ObjectName(parts.group("version"), kind, namespace(path), parts.group("name"));
     }
 
     /** The name that a CustomResourceDefinition for the object of a path has. */
@@ -191,7 +189,7 @@ public final class Kinds {
     }
 
     /** The objects of a kind without asking an API: there may be none yet. */
-    Resource require(Doc object) {
+    public Resource require(Doc object) {
         var kind = object.text("kind");
         var version = object.text("apiVersion");
         return known(object)
@@ -200,35 +198,20 @@ public final class Kinds {
                         + " add its CustomResourceDefinition to the manifest"));
     }
 
-    /** The operations on the objects of a manifest. After new kinds follows a wait until the API knows them. */
-    public static List<Op> inOrder(List<Desired> objects, Function<Desired, Op> operation) {
-        return eachInOrder(objects, object -> List.of(operation.apply(object)));
+    /** The path of the API's list of the kinds of a version. */
+    public static String discovery(String apiVersion) {
+        return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion;
     }
 
-    /** The same with any number of operations on an object. */
-    public static List<Op> eachInOrder(List<Desired> objects, Function<Desired, List<Op>> operations) {
-        var ops = new ArrayList<Op>();
-        var kinds = objects.stream()
-                .filter(object -> object.list().endsWith("/customresourcedefinitions"))
-                .toList();
-        for (var object : objects) {
-            ops.addAll(operations.apply(object));
-            if (!kinds.isEmpty() && object.equals(kinds.get(kinds.size() - 1))) {
-                ops.add(new Op.AwaitCondition(
-                        "the API knows the new kinds",
-                        object.list(),
-                        kinds.stream().map(Desired::id).toList(),
-                        0,
-                        "Established",
-                        Duration.ofMinutes(1),
-                        Duration.ofSeconds(1)));
-            }
-        }
-        return ops;
+    /** The path of the list of pods with some labels. */
+    public static String pods(String namespace, Map<String, String> labels) {
+        return labels.entrySet().stream()
+                .map(label -> label.getKey() + "%3D" + label.getValue())
+                .collect(Collectors.joining(",", "/api/v1/namespaces/" + namespace + "/pods?labelSelector=", ""));
     }
 
     public static String group(String apiVersion) {
-        return apiVersion.contains("/") ? apiVersion.replaceFirst("/.*", "") : "";
+        return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
     }
 
     private static String plural(String kind) {

@@ -1,7 +1,5 @@
-package io.kha.k8s.internal.cluster;
+package io.kha.internal.objects;
 
-import io.kha.k8s.internal.objects.Kinds;
-import io.kha.step.Seen;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,14 +7,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** A line in the record of the objects that add-ons have or had. */
-record Installed(String addon, String kind, String path) {
-    static final String RECORD = "manifests";
+public record Installed(String addon, String kind, String path) {
+    public static final String RECORD = "manifests";
     private static final Pattern LINE = Pattern.compile("([a-z0-9-]+) (\\w+) (" + Kinds.OBJECT_PATH + ")");
 
     /** The record of a cluster, by the objects' identities. Lines of another form are left out. */
-    static Map<String, Installed> in(Seen api) {
+    public static Map<String, Installed> of(List<String> lines) {
         var all = new LinkedHashMap<String, Installed>();
-        Records.all(api).getOrDefault(RECORD, List.of()).stream()
+        lines.stream()
                 .map(LINE::matcher)
                 .filter(line -> line.matches())
                 .map(line -> new Installed(line.group(1), line.group(2), line.group(3)))
@@ -24,7 +22,7 @@ record Installed(String addon, String kind, String path) {
         return all;
     }
 
-    static List<String> lines(Collection<Installed> all) {
+    public static List<String> lines(Collection<Installed> all) {
         return all.stream()
                 .map(each -> each.addon + " " + each.kind + " " + each.path)
                 .sorted()
@@ -32,26 +30,21 @@ record Installed(String addon, String kind, String path) {
     }
 
     /** Whether other objects or data go with it. Such an object stays, also in the record, until its add-on is purged. */
-    boolean holdsData() {
-        return List.of("CustomResourceDefinition", "Namespace", "PersistentVolume", "PersistentVolumeClaim")
-                .contains(kind);
+    public boolean holdsData() {
+        return ObjectName.WITH_DATA.contains(kind);
     }
 
-    String identity() {
+    public String identity() {
         return Kinds.identity(path);
     }
 
-    /** Empty for an object that belongs to no namespace. */
-    String namespace() {
-        return Kinds.namespace(path);
-    }
-
-    String name() {
-        return path.substring(path.lastIndexOf('/') + 1);
+    public ObjectName object() {
+        return Kinds.name(kind, path);
     }
 
     @Override
     public String toString() {
-        return kind + " " + (namespace().isEmpty() ? "" : namespace() + "/") + name();
+        var object = object();
+        return kind + " " + (object.namespace().isEmpty() ? "" : object.namespace() + "/") + object.name();
     }
 }

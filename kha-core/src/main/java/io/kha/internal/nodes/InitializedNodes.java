@@ -1,4 +1,4 @@
-package io.kha.internal.model;
+package io.kha.internal.nodes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.util.Lists;
@@ -20,7 +20,7 @@ public final class InitializedNodes {
     }
 
     /** A line for each of the named nodes that still waits for the controller. */
-    static List<String> lacking(List<String> names, JsonNode list) {
+    public static List<String> lacking(List<String> names, JsonNode list) {
         var waiting = Lists.stream(list.path("items"))
                 .collect(Collectors.toMap(
                         node -> node.at("/metadata/name").asText(), InitializedNodes::isWaiting, (a, b) -> a));

@@ -1,15 +1,15 @@
-package io.kha.k8s.internal.objects;
+package io.kha.internal.objects;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kha.internal.objects.Doc;
+import io.kha.internal.util.YamlTrees;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ManagedFieldsTest {
     @Test
     void anItemThatNamesItsWholeKeyGoesBeforeOneThatLeavesAPartToItsDefault() {
-        var routes = Doc.parse("[{host: a, to: 1}, {host: a, zone: east, to: 2}]");
+        var routes = new Doc(YamlTrees.read("[{host: a, to: 1}, {host: a, zone: east, to: 2}]").get(0));
         assertEquals(
                 "2",
                 ManagedFields.at(routes, List.of("k:{\"host\":\"a\",\"zone\":\"east\"}", "f:to"))
