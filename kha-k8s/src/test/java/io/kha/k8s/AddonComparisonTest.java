@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.management.ThreadMXBean;
 import io.kha.Addon;
 import io.kha.Addons;
 import io.kha.Chart;
@@ -22,12 +23,15 @@ import io.kha.transport.Read;
 import io.kha.transport.Reply;
 import io.kha.transport.Transport;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -239,6 +243,47 @@ class AddonComparisonTest extends WithSnapshots {
         var findings = kha.verify(with(shop, shop.name("next"))).findings();
         says("the chart shop: its objects are not compared", findings);
         says("the chart next: the release is not installed", findings);
+    }
+
+    @Test
+    void aPlanWithNothingToDoParsesARecordOnce_andNoSchema() throws IOException {
+        var field = "\n          field%d:\n            type: string";
+        var fields = IntStream.range(0, 10_000).mapToObj(field::formatted).collect(Collectors.joining());
+        build("units");
+        long without = bytesOfAnEmptyPlan();
+        write("shop/templates/crd.yaml", """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: things.example.org}
+                spec:
+                  group: example.org
+                  scope: Namespaced
+                  names: {kind: Thing, plural: things}
+                  versions:
+                  - name: v1
+                    served: true
+                    storage: true
+                    schema:
+                      openAPIV3Schema:
+                        type: object
+                        properties:""" + fields);
+        long copies = (bytesOfAnEmptyPlan() - without) / fields.length();
+        System.out.println("COPIES " + copies);
+        assertTrue(copies < 50, "the plan allocates " + copies + " times the size of the schema");
+
+        var crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/things.example.org";
+        patch(crd, "{spec: {versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}");
+        says("the change by hand of spec.versions is taken back", kha.plan(with(shop)).destroys());
+    }
+
+    private long bytesOfAnEmptyPlan() {
+        Converged.to(kha, with(shop));
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        try (var apart = Kha.over(fleet)) { // the simulated API works on other threads
+            long before = threads.getCurrentThreadAllocatedBytes();
+            assertTrue(apart.plan(with(shop)).isEmpty());
+            return threads.getCurrentThreadAllocatedBytes() - before;
+        }
     }
 
     /** From now on the API forbids the reads whose paths have these words. */

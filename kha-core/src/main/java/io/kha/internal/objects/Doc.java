@@ -11,9 +11,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.internal.step.ParseCache;
+import io.kha.internal.util.LazySchemas;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
-import io.kha.transport.ApiAnswer;
 import io.kha.transport.Read;
 import java.io.UncheckedIOException;
 import java.time.DateTimeException;
@@ -44,11 +45,19 @@ public record Doc(JsonNode node) {
 
     /** The document of a text; {@link #NOTHING} when it is not JSON. */
     public static Doc parse(String text) {
-        try {
-            return new Doc(TEXT.readTree(text));
-        } catch (JsonProcessingException e) {
-            return NOTHING;
-        }
+        return new Doc(LazySchemas.json(text, part -> {
+            try {
+                return TEXT.readTree(part);
+            } catch (JsonProcessingException e) {
+                return NOTHING.node;
+            }
+        }));
+    }
+
+    /** The body of an answer, parsed once in a call. A list larger than any object is not kept: its tree would fill the heap. */
+    static Doc answer(Seen api, String path) {
+        var body = api.api(path).body();
+        return body.length() > 2 << 20 ? parse(body) : ParseCache.get(api, List.of(Doc.class, path), body, Doc::parse);
     }
 
     /** The document of a node, or of maps, lists and plain values. */
@@ -59,7 +68,10 @@ public record Doc(JsonNode node) {
     /** An object of the API; empty when the API says that it is not there. */
     public static Optional<Doc> object(Seen seen, String path) {
         var answer = seen.api(path);
-        return answer.status() == 404 ? Optional.empty() : Optional.of(body(answer, path));
+        if (!answer.found() && answer.status() != 404) {
+            throw new UnexpectedAnswer(path, answer.status(), answer(seen, path).text("message"));
+        }
+        return answer.found() ? Optional.of(answer(seen, path)) : Optional.empty();
     }
 
     /** Asks for paths together. */
@@ -79,14 +91,6 @@ public record Doc(JsonNode node) {
         } catch (DateTimeException e) {
             return Instant.EPOCH;
         }
-    }
-
-    private static Doc body(ApiAnswer answer, String path) {
-        var doc = parse(answer.body());
-        if (!answer.found()) {
-            throw new UnexpectedAnswer(path, answer.status(), doc.text("message"));
-        }
-        return doc;
     }
 
     /** The element under these keys. */

@@ -3,7 +3,6 @@ package io.kha.internal.objects;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.step.ParseCache;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Urls;
 import io.kha.step.Fleet;
@@ -125,8 +124,8 @@ public record LiveObjects(Seen api) {
         var answers = new HashMap<Read.Api, JsonNode>();
         for (var read : new LinkedHashSet<>(reads)) {
             var answer = api.get(read);
-            var object = ParseCache.tree(api, read);
-            if (answer.found() && !object.isMissingNode()) {
+            var object = Doc.answer(api, read.path()).node();
+            if (answer.found() && !object.isNull()) {
                 answers.put(read, object);
             } else if (answer.status() != 404) {
                 var why = answer.found() ? "the answer is not JSON" : "HTTP " + answer.status();

@@ -1,9 +1,6 @@
 package io.kha.internal.step;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.internal.util.LazySchemas;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -21,10 +18,5 @@ public interface ParseCache {
         var value = known != null && known.getKey().equals(source) ? (T) known.getValue() : parser.apply(source);
         cache.parsed().put(slot, Map.entry(source, value));
         return value;
-    }
-
-    /** The body of an answer; a missing node if it is not JSON. */
-    static JsonNode tree(Seen api, Read.Api read) {
-        return get(api, read, api.get(read).body(), LazySchemas::json);
     }
 }

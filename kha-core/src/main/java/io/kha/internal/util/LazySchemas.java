@@ -26,9 +26,8 @@ public final class LazySchemas {
 
     private LazySchemas() {}
 
-    /** As {@link JsonTrees#orMissing}. */
-    public static JsonNode json(String text) {
-        return read(text, KEY + "\":", at -> endOfBraces(text, at), part -> List.of(JsonTrees.orMissing(part)))
+    public static JsonNode json(String text, Function<String, JsonNode> parser) {
+        return read(text, KEY + "\":", at -> endOfBraces(text, at), part -> List.of(parser.apply(part)))
                 .get(0);
     }
 

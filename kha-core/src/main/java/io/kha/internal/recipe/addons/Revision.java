@@ -351,7 +351,7 @@ final class Revision {
 
     /** Helm looks at documents, so a list with one such object is kept as a whole. */
     private String spared(String text, Predicate<ObjectName> stays) {
-        for (var document : YamlTrees.ifReadable(text)) {
+        for (var document : LazySchemas.yaml(text)) {
             if (ObjectName.unlisted(document)
                             .map(object -> ObjectName.of(object, namespace()))
                             .anyMatch(stays)

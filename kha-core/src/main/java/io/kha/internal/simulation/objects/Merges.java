@@ -53,7 +53,7 @@ public final class Merges {
 
     static boolean named(ArrayNode list) {
         for (var item : list) {
-            if (!item.has("name")) {
+            if (!item.has("name") || item.has("served")) { // a CRD's versions are atomic
                 return false;
             }
         }

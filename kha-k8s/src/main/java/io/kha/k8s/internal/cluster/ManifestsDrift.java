@@ -9,6 +9,7 @@ import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.ParseCache;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -47,7 +48,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
         Doc.ask(api, all.stream().map(Desired::path).toList());
         var changes = new LinkedHashMap<Desired, ObjectChanges>();
         for (var each : all) {
-            Doc.object(api, each.path()).filter(each::is).ifPresent(there -> changes.put(each, each.changes(there)));
+            Doc.object(api, each.path()).filter(each::is).ifPresent(there -> changes.put(each, ParseCache.get(api, each, api.api(each.path()), same -> each.changes(there))));
         }
         ObjectChanges.ask(changes.values(), api);
         return changes;

@@ -45,12 +45,12 @@ public record Desired(String name, String list, String path, String digest, Stri
     /** An object of a manifest, with its digest. */
     public static Desired digested(Doc object, Kinds kinds, Kinds.Resource resource) {
         var digest = TextDigest.of(compared(object, kinds).toString());
-        return of(object, resource, digest, annotated(object, digest));
+        return of(object, resource, digest, annotated(object, digest).toString());
     }
 
     /** The same object where the API has its kind. */
     public Desired at(Doc object, Kinds.Resource resource) {
-        return of(object, resource, digest, Doc.parse(body));
+        return of(object, resource, digest, body);
     }
 
     /** An object without the nulls that mean nothing, such as {@code creationTimestamp: null}. They are no reason to apply it again. */
@@ -72,14 +72,14 @@ public record Desired(String name, String list, String path, String digest, Stri
 
     /** An object that carries no digest: it is applied each time. */
     public static Desired of(Doc object, Kinds.Resource resource) {
-        return of(object, resource, "", object);
+        return of(object, resource, "", object.toString());
     }
 
-    private static Desired of(Doc object, Kinds.Resource resource, String digest, Doc body) {
+    private static Desired of(Doc object, Kinds.Resource resource, String digest, String body) {
         var namespace = resource.namespaced() ? object.text("metadata", "namespace") : "";
         var list = resource.list(object.text("apiVersion"), namespace);
         var name = object.text("kind") + " " + (namespace.isEmpty() ? "" : namespace + "/") + object.name();
-        return new Desired(name, list, list + "/" + object.name(), digest, body.toString());
+        return new Desired(name, list, list + "/" + object.name(), digest, body);
     }
 
     private static Doc annotated(Doc object, String digest) {
