@@ -112,7 +112,8 @@ final class ChartState {
         if (last.get().isUnfinished()) {
             reasons.add("the installation has not ended");
         }
-        deployed(revisions).ifPresent(deployed -> reasons.addAll(changes(deployed, chart, fleet, withValues)));
+        deployed(revisions).ifPresent(deployed -> reasons.addAll(FleetCache.get(
+                fleet, List.of(ChartState.class, deployed, withValues), () -> changes(deployed, chart, fleet, withValues))));
         if (reasons.isEmpty()) {
             reasons.addAll(FleetCache.get(fleet, List.of(ChartKinds.class, chart.name()), () -> ChartKinds.differences(chart, last.get(), fleet)));
         }

@@ -20,6 +20,7 @@ import io.kha.internal.util.YamlDocuments;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -75,9 +76,15 @@ final class Revision {
     static List<Revision> in(Fleet fleet, Read.Api list) {
         var api = fleet.seen(Fleet.API);
         return ParseCache.get(api, List.of(Revision.class, list), api.get(list), any -> ApiLists.items(fleet, list).stream()
-                .map(secret -> ParseCache.get(api, List.of(Revision.class, ObjectConditions.name(secret)), secret, Revision::new))
+                .map(secret -> new Revision(secret).orKnown(api))
                 .sorted(Comparator.comparingInt(Revision::number))
                 .toList());
+    }
+
+    /** An unchanged record is not parsed again when its list is read again. A newer revision takes the place of the one that it supersedes. */
+    private Revision orKnown(Seen api) {
+        var version = List.of(secret.path("metadata"), secret.path("data").hashCode());
+        return ParseCache.get(api, List.of(Revision.class, toString(), status()), version, any -> this);
     }
 
     /** The revisions of each of kha's releases. */

@@ -106,9 +106,8 @@ public final class TakenPorts {
 
     /** The step of a manifest refuses one that cannot be read. */
     private static List<Problem> applied(Draft plan, String step, String where, String manifest) {
-        return (manifest.contains("hostPort") || manifest.contains("hostNetwork"))
-                        && plan.steps().stream()
-                                .anyMatch(planned -> planned.id().equals(step))
+        return plan.steps().stream().anyMatch(planned -> planned.id().equals(step))
+                        && (manifest.contains("hostPort") || manifest.contains("hostNetwork"))
                 ? of(
                         where,
                         LazySchemas.yaml(manifest).stream(),

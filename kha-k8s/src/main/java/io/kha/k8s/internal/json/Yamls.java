@@ -3,6 +3,7 @@ package io.kha.k8s.internal.json;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.util.JsonTrees;
@@ -57,6 +58,9 @@ public final class Yamls {
         }
         if (value instanceof List<?> items) {
             return JSON.createArrayNode().addAll(items.stream().map(Yamls::tree).toList());
+        }
+        if (value instanceof Boolean flag) {
+            return BooleanNode.valueOf(flag);
         }
         var sent = value instanceof Double || value instanceof BigInteger ? decimal(((Number) value).doubleValue()) : value;
         // Parsed, a number has the node type that it has in the API's answers, so the two are equal.
