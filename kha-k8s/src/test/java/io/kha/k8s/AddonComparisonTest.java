@@ -250,8 +250,9 @@ class AddonComparisonTest extends WithSnapshots {
         var field = "\n          field%d:\n            type: string";
         var fields = IntStream.range(0, 10_000).mapToObj(field::formatted).collect(Collectors.joining());
         build("units");
+        apply(kha.plan(with(shop)));
         long without = bytesOfAnEmptyPlan();
-        write("shop/templates/crd.yaml", """
+        var file = write("shop/templates/crd.yaml", """
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
                 metadata: {name: things.example.org}
@@ -267,17 +268,19 @@ class AddonComparisonTest extends WithSnapshots {
                       openAPIV3Schema:
                         type: object
                         properties:""" + fields);
+        apply(kha.plan(with(shop)));
+        var crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/things.example.org";
+        // The simulated Helm leaves no managedFields.
+        assertTrue(fleet.ask("PATCH", crd + "?fieldManager=helm", "application/apply-patch+yaml", Files.readString(file)).found());
         long copies = (bytesOfAnEmptyPlan() - without) / fields.length();
         System.out.println("COPIES " + copies);
         assertTrue(copies < 50, "the plan allocates " + copies + " times the size of the schema");
 
-        var crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/things.example.org";
         patch(crd, "{spec: {versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}");
         says("the change by hand of spec.versions is taken back", kha.plan(with(shop)).destroys());
     }
 
     private long bytesOfAnEmptyPlan() {
-        Converged.to(kha, with(shop));
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         try (var apart = Kha.over(fleet)) { // the simulated API works on other threads
             long before = threads.getCurrentThreadAllocatedBytes();
