@@ -273,7 +273,6 @@ class AddonComparisonTest extends WithSnapshots {
         // The simulated Helm leaves no managedFields.
         assertTrue(fleet.ask("PATCH", crd + "?fieldManager=helm", "application/apply-patch+yaml", Files.readString(file)).found());
         long copies = (bytesOfAnEmptyPlan() - without) / fields.length();
-        System.out.println("COPIES " + copies);
         assertTrue(copies < 50, "the plan allocates " + copies + " times the size of the schema");
 
         patch(crd, "{spec: {versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}");
