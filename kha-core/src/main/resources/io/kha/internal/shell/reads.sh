@@ -1,4 +1,4 @@
-# Reads. Nothing here changes the host.
+# Reads. Nothing here changes the host. M is never an argument of a program: every user of the host can see those.
 NL='
 '
 
@@ -165,8 +165,9 @@ blocks() {
         printf '%s\n' ----- "$M cert $f" "$M" >"$W/b$k" || return
         set -- "$@" "$W/b$k" "$f"
     done
-    t=$(timeout 60 sed -n -e '/^-----BEGIN CERTIFICATE-----/,/^-----/p' -e '/^ *client-certificate-data: /p' \
-        -e "/^$M cert /p" -e "s/^$M\$//p" -- "$@" </dev/null 2>/dev/null)
+    printf '%s\n' '/^-----BEGIN CERTIFICATE-----/,/^-----/p' '/^ *client-certificate-data: /p' \
+        "/^$M cert /p" "s/^$M\$//p" >"$W/b" || return
+    t=$(timeout 60 sed -n -f "$W/b" -- "$@" </dev/null 2>/dev/null)
 }
 
 # units: their state, then what configuration their processes were started with
@@ -224,7 +225,7 @@ command_() {
 # seconds, lines of "q INDEX PROGRAM ARGUMENT..": runs them in turn under one limit of time and size, which spares each eight processes.
 together() {
     timeout -k 2 "$1" /bin/sh -c '
-        M=$1
+        { read -r M; read -r M k; } <"${0%/*}/y" || exit
         say() { printf "\n%s %s\n" "$M" "$*"; }
         q() {
             k=$1
@@ -237,13 +238,14 @@ together() {
             echo "$r"
         }
         {
-            { eval "$2"; say whole; say whole >&2; } 2>&3 3>&- | head -c 262144 >"$0.o" 3>&-
-        } 3>&1 | head -c 4096 >"$0.e"' "$W/q" "$M" "$2" </dev/null >/dev/null 2>&1
+            { eval "$1"; say whole; say whole >&2; } 2>&3 3>&- | head -c 262144 >"$0.o" 3>&-
+        } 3>&1 | head -c 4096 >"$0.e"' "$W/q" "$2" </dev/null >/dev/null 2>&1
 }
 
 # Prints the answers of together. Fails if they have met a limit.
 answered() {
-    [ "$(tail -q -n 1 "$W/q.o" "$W/q.e" 2>/dev/null)" = "$M whole$NL$M whole" ] && cat "$W/q.o" "$W/q.e"
+    [ "$(tail -q -n 1 "$W/q.o" "$W/q.e" 2>/dev/null)" = "$M whole$NL$M whole" ] && cat "$W/q.o" "$W/q.e" &&
+        echo # the limit may have cut off just the last line's end
 }
 
 # paths: what is in those that are regular files, in one go and each up to 1 MiB

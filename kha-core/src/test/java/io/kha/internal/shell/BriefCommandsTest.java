@@ -65,6 +65,16 @@ class BriefCommandsTest {
     }
 
     @Test
+    void errorsThatEndAtTheLimitTakeNothingFromOtherReads() throws Exception {
+        int marks = 3 * "\nkha- \n".length() + 3 * 32 + "c0.ec1.ewhole".length();
+        int fitting = 4096 - marks - "cat: /: File name too long\n".length();
+        for (int length = fitting - 2; length <= fitting + 2; length++) {
+            var all = answers(List.of(), Read.command("cat", "/" + "x".repeat(length)), LAST, Read.command("true"));
+            assertEquals(new CommandAnswer(0, "", ""), all.get(2));
+        }
+    }
+
+    @Test
     @Tag("slow")
     void oneThatHangsTakesNothingFromTheNext() throws Exception {
         var pipe = folder + "/pipe";
