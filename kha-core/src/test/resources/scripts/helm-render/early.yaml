@@ -9,10 +9,9 @@ calls: # no CRD is made
   - /opt/kha/helm template shop * --include-crds *
   - as_admin get secret *
   - /opt/kha/helm upgrade shop * --dry-run=server
-  - as_admin get crd *
   - gzip -n
 after:
   /run/kha/charts/: null
   /run/kha/charts/secret-values.json: null
   /run/kha/rendered/: {}
-  /run/kha/rendered/shop.gz: {text: "# early 0123abcd ca861b0af2d09567\na\nhook\nThe password is swordfish\n\n# kha: kinds\na CustomResourceDefinition", mode: '600'}
+  /run/kha/rendered/shop.gz: {text: "# early 0123abcd\na\nhook\nThe password is swordfish\n\n# kha: kinds\na CustomResourceDefinition", mode: '600'}

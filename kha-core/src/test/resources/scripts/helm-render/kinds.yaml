@@ -13,4 +13,4 @@ after:
   /run/kha/charts/: null
   /run/kha/charts/secret-values.json: null
   /run/kha/rendered/: {}
-  /run/kha/rendered/shop.gz: {text: "# server 0123abcd none\na\nhook\nThe password is swordfish\n\n# kha: kinds\na CustomResourceDefinition", mode: '600'}
+  /run/kha/rendered/shop.gz: {text: "# server 0123abcd\na\nhook\nThe password is swordfish\n\n# kha: kinds\na CustomResourceDefinition", mode: '600'}

@@ -8,7 +8,6 @@ answers:
   /opt/kha/helm upgrade --help: echo --install
   /opt/kha/helm upgrade shop *: printf '%s\n' NAME HOOKS':' a hook MANIFEST':' 'The password is swordfish' NOTES':' MANIFEST':' a note
   /opt/kha/helm template *: echo The password is swordfish
-  as_admin get crd *: echo carts
   gzip -dc *: cat "$2"
   gzip -n: printf %s "$input"
 tolerated: {/opt/kha/helm template * --api-versions=*: the cluster is asked instead}
@@ -24,4 +23,4 @@ after:
   /run/kha/charts/: null
   /run/kha/charts/secret-values.json: null
   /run/kha/rendered/: {}
-  /run/kha/rendered/shop.gz: {text: "# server 0123abcd none\na\nhook\nThe password is swordfish\n\n# kha: kinds", mode: '600'}
+  /run/kha/rendered/shop.gz: {text: "# server 0123abcd\na\nhook\nThe password is swordfish\n\n# kha: kinds", mode: '600'}

@@ -6,4 +6,4 @@ after:
   /run/kha/charts/: null
   /run/kha/charts/secret-values.json: null
   /run/kha/rendered/: {}
-  /run/kha/rendered/shop.gz: {text: "# client 0123abcd none\nThe password is swordfish\n\n# kha: kinds", mode: '600'}
+  /run/kha/rendered/shop.gz: {text: "# client 0123abcd\nThe password is swordfish\n\n# kha: kinds", mode: '600'}

@@ -141,6 +141,22 @@ class AddonRemovalTest extends WithSnapshots {
     }
 
     @Test
+    void theOperatorOfAChartWithADeleteHookGoesInALaterApply() throws IOException {
+        var operator = Manifests.of("operator", CRD + "\n---\n" + object("ServiceAccount", "operator"));
+        apply(kha.plan(with(operator, chart("queue", QUEUE, HOOK))));
+        says("leave operator as it was for this apply", kha.plan(cluster).errors());
+        Converged.to(kha, with(operator));
+    }
+
+    @Test
+    void aPurgedCrdSparesNoObjectOfASimilarGroup() throws IOException {
+        var gateways = Manifests.of("gateways", CRD.replace("example.org", "gateway.networking.k8s.io"));
+        var policy = object("NetworkPolicy", "deny").replace("v1", "networking.k8s.io/v1");
+        apply(kha.plan(with(gateways, chart("mail", policy))));
+        assertFalse(Converged.to(kha, purging("gateways")).diff().contains("as kept"));
+    }
+
+    @Test
     void aReleaseGoesAlthoughTheCrdOfItsObjectsIsGone() throws IOException {
         apply(kha.plan(with(chart("mail", CRD, QUEUE, object("Secret", "key")))));
         fleet.ask("DELETE", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/queues.example.org", "", "");

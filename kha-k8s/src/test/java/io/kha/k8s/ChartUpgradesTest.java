@@ -123,6 +123,30 @@ class ChartUpgradesTest extends WithSnapshots {
     }
 
     @Test
+    void aCrdThatIsGoneHoldsUpNoLaterAddon() throws IOException {
+        var kinds = chart("kinds", "templates/crd.yaml", crd("first", "size"));
+        var shop = chart("shop", "templates/rest.yaml", QUEUE + "\n---\n" + DEPLOYMENT);
+        apply(kha.plan(with(kinds, shop)));
+        fleet.ask("DELETE", CRD, "", "");
+        fleet.ask("DELETE", WEB, "", "");
+        var wanted = with(shop, kinds);
+        says("Queue/mail is missing, and so is its CRD", kha.verify(wanted).findings());
+        apply(kha.plan(wanted));
+        assertTrue(has(WEB) && has(CRD) && !has(QUEUES + "/mail"));
+        Converged.to(kha, wanted);
+        assertTrue(has(QUEUES + "/mail"));
+    }
+
+    @Test
+    void aManifestMayOnlyLabelACrd() throws IOException {
+        var kinds = chart("kinds", "crds/queues.yaml", crd("first", "size"));
+        apply(kha.plan(with(kinds)));
+        fleet.ask("PATCH", CRD + "/status", "application/merge-patch+json", "{status: {storedVersions: [v1]}}");
+        var label = crd("first", "size").replaceFirst("(?s)annotations.*", "labels: {backup: daily}}}");
+        assertEquals(List.of(), kha.plan(with(kinds, Manifests.of("label", label))).errors());
+    }
+
+    @Test
     void theCrdOfAManifestHasTheSameRules() throws IOException {
         apply(kha.plan(with(Manifests.of("kinds", crd("first", "size")))));
         var wanted = with(Manifests.of("kinds", crd("first", "length")));

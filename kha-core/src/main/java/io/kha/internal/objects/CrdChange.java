@@ -91,10 +91,10 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
                 && !version(object.apiVersion().replaceFirst(".*/", "")).path("served").asBoolean();
     }
 
-    /** Refuses to drop a version in which objects may be stored, as the API would. */
+    /** Refuses to drop a version in which objects may be stored, as the API would. A manifest that only adjusts a CRD lists none. */
     public Optional<Decision> refusal(String addon, String source) {
         return Lists.stream(live.at("/status/storedVersions"))
-                .filter(stored -> version(stored.asText()).isMissingNode())
+                .filter(stored -> given.at(VERSIONS).isArray() && version(stored.asText()).isMissingNode())
                 .findFirst()
                 .map(stored -> refused(addon, source, "it lacks " + stored.asText() + ", which is in status.storedVersions"));
     }

@@ -48,7 +48,7 @@ final class EndingNamespaces {
     }
 
     private static boolean isInstalled(Addon addon, Reviewer.Draft plan) {
-        var ids = Stream.of(StepId.CHART, StepId.MANIFESTS, StepId.MANIFESTS_OBJECTS)
+        var ids = Stream.of(StepId.CHART, StepId.CHART_REPAIRED, StepId.MANIFESTS, StepId.MANIFESTS_OBJECTS)
                 .map(id -> id.ofAddon(addon.name()))
                 .toList();
         return plan.steps().stream().anyMatch(step -> ids.contains(step.id()));

@@ -57,18 +57,22 @@ final class ChartRepaired extends NamedStep implements MaintenanceStep {
     }
 
     static List<String> lines(Chart chart, Fleet fleet) {
-        return missing(chart, fleet).stream().map(it -> Shown.plain(it + " is missing")).toList();
+        var missing = missing(chart, fleet);
+        var served = ObjectName.paths(missing, PlannedFleet.advisory(fleet));
+        return missing.stream().map(it -> Shown.plain(it + " is missing" + (served.containsKey(it) ? "" : ", and so is its CRD"))).toList();
     }
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.file(Helm.PROGRAM), PasswordFiles.MACHINE);
+        return List.of(Read.file(Helm.PROGRAM), PasswordFiles.MACHINE, Rendering.file(chart));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var missing = Helm.runsOn(seen.host(), fleet) ? missing(chart, fleet) : List.<ObjectName>of();
-        if (missing.isEmpty()) {
+        int served = ObjectName.paths(missing, PlannedFleet.advisory(fleet)).size();
+        // A rendering shows that the chart's own CRDs were made. The rest is left to the next plan, so that later add-ons can bring theirs.
+        if (missing.isEmpty() || (served == 0 && Rendering.of(chart, Rendering.Mode.TRY, fleet).isPresent())) {
             return Decision.satisfied();
         }
         var revision = ChartObjects.settled(chart, fleet).orElseThrow();
@@ -77,8 +81,7 @@ final class ChartRepaired extends NamedStep implements MaintenanceStep {
         var documents = missing.stream()
                 .map(it -> templates.containsKey(it) ? marked(it, templates.get(it)) : Objects.requireNonNull(given.get(it)))
                 .toList();
-        boolean served = ObjectName.paths(missing, PlannedFleet.advisory(fleet)).size() == missing.size();
-        var ops = new ArrayList<Op>(served ? List.of() : Rendering.ops(chart, "kinds", seen, fleet));
+        var ops = new ArrayList<Op>(served == missing.size() ? List.of() : Rendering.ops(chart, "kinds", seen, fleet));
         ops.add(new Op.MakeDirectory(Helm.FOLDER, "0700", NeededOps.ROOT));
         ops.add(Helm.documents(Helm.FOLDER + "/missing.yaml", "as Helm has recorded them", documents, text -> Content.of(Secret.of(text)), fleet));
         ops.add(HostScript.of("helm-repair", chart.name()).attached(Duration.ofMinutes(5), Helm.disturbed(chart, fleet)));

@@ -63,7 +63,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
     }
 
     /** Whether custom resources are left to Helm: a pre-delete hook may need them, or refuse their deletion. */
-    private static boolean needsOperators(Revision last) {
+    static boolean needsOperators(Revision last) {
         return !Rendering.hooks(last.hooks(), "pre-delete").isEmpty()
                 && last.objects().anyMatch(object -> Turn.of(object) == Turn.CUSTOM_RESOURCES);
     }

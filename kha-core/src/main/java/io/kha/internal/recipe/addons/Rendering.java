@@ -50,7 +50,7 @@ record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List
         TRY,
         /** Works before earlier add-ons have brought their kinds, and while the objects are another's. Templates can look nothing up. */
         CLIENT,
-        /** Of an upgrade, before earlier add-ons have changed. The script takes it for the next mode unless they bring new kinds. */
+        /** Of an upgrade, before earlier add-ons have changed. That may change what its templates look up. */
         EARLY,
         /** As the upgrade will render it. */
         SERVER;
@@ -60,7 +60,7 @@ record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List
         }
     }
 
-    static final String LEFT = "an earlier apply has left the rendering of a chart, with its Secrets";
+    static final String LEFT = "the rendering of a chart is no longer needed, and may have Secrets";
 
     private static final String HOOK = "/metadata/annotations/helm.sh~1hook";
     private static final String KINDS = "\n# kha: kinds\n";
@@ -103,7 +103,7 @@ record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List
 
     static List<Op> ops(Chart chart, String mode, Seen master, Fleet fleet) {
         var files = ChartFiles.of(chart, master, fleet);
-        var makes = mode.equals("kinds") ? ApiLists.LEASES : Map.<Read<?>, Object>of(file(chart), Op.Unsettled.UNSETTLED);
+        var makes = Map.<Read<?>, Object>of(file(chart), Op.Unsettled.UNSETTLED);
         var version = List.of("--kube-version=" + fleet.cluster().kubernetes());
         return Lists.with(
                 files.ops(),
@@ -131,7 +131,7 @@ record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List
     }
 
     private static Optional<Rendering> parsed(String text, String key, Chart chart) {
-        var mode = Stream.of(Mode.values()).filter(it -> text.startsWith("# " + it.word() + " " + key + " ")).findFirst();
+        var mode = Stream.of(Mode.values()).filter(it -> text.startsWith("# " + it.word() + " " + key)).findFirst();
         return mode.map(it -> {
             int kinds = text.indexOf(KINDS);
             var empty = new ArrayList<String>();

@@ -9,7 +9,7 @@ rm -rf $work/chart
 [ ! -e $work/chart.tar ] || tar -xmf $work/chart.tar -C $work
 call() { (use_proxy && helm "$1" "$release" --namespace "$namespace" --kubeconfig /etc/kubernetes/admin.conf "${@:2}"); }
 unrendered() { fail "the chart $release cannot be rendered, so its release has not changed"; }
-client=("$@") server=() served=none
+client=("$@") server=()
 for each; do [[ $each = --kube-version=* ]] || server+=("$each"); done
 versions=$(as_admin api-versions)
 for version in $versions; do client+=("--api-versions=$version"); done
@@ -44,9 +44,6 @@ make_kinds() {
   within 60 "the chart's CRDs cannot be made. $refused" established
 }
 
-# A digest of the cluster's kinds, which templates can ask for.
-kinds_served() { { echo "$versions" && as_admin get crd --no-headers --ignore-not-found; } | sha256sum | cut -c1-16; }
-
 as_upgrade() {
   unfinished=$(as_admin get secret -n "$namespace" -o name -l "owner=helm,name=$release,status in (pending-install,pending-upgrade,pending-rollback,uninstalling)") || unrendered
   if [ -n "$unfinished" ]; then # Helm refuses to try an upgrade, and that revision must stay until Helm runs again
@@ -60,30 +57,28 @@ as_upgrade() {
 if [ "$mode" = kinds ]; then
   find_kinds || unrendered
   make_kinds
-  exit
+  mode=try # an empty rendering tells that this was tried
+  : >$work/objects
 elif [ "$mode" = server ]; then
   header=
   if [ -e "$result" ]; then
     gzip -dc "$result" >$work/early
     read -r header <$work/early
   fi
-  if [[ $header = "# early $key "* ]]; then sed '1,/^# kha: kinds$/d' $work/early >$work/kinds; else find_kinds || unrendered; fi
+  if [[ $header = "# early $key"* ]]; then sed '1,/^# kha: kinds$/d' $work/early >$work/kinds; else find_kinds || unrendered; fi
   make_kinds
-  [ -z "$header" ] || now=$(kinds_served)
-  if [ "$header" = "# early $key ${now:-}" ]; then
-    sed '1d; /^# kha: kinds$/,$d' $work/early | sed '$d' >$work/objects
-  elif ! said=$(as_upgrade 2>&1); then
+  if ! said=$(as_upgrade 2>&1); then
     # A new version of a kind comes with the upgrade.
     [[ -s $work/kinds && $said = *'no matches for kind'* ]] || { echo "$said" >&2 && unrendered; }
     call template "${client[@]}" --is-upgrade >$work/objects || unrendered
   fi
 # An early rendering makes no CRD, because an add-on before this one may bring the same.
-elif [[ $mode = *-early ]] && find_kinds && { served=$(as_upgrade && kinds_served) || call template "${client[@]}" --is-upgrade >$work/objects; }; then
+elif [[ $mode = *-early ]] && find_kinds && { as_upgrade || call template "${client[@]}" --is-upgrade >$work/objects; }; then
   mode=early
 elif call template "${client[@]}" >$work/objects; then
   mode=client
 elif [[ $mode = client* ]]; then
   fail "the chart $release cannot be rendered, so kha has deleted no dropped object; if it needs another add-on's objects, drop them in an apply that does not change it"
 fi
-{ echo "# ${mode%-early} $key ${served:-none}" && cat $work/objects && printf '\n# kha: kinds\n' && cat $work/kinds; } | gzip -n >$work/objects.gz
+{ echo "# ${mode%-early} $key" && cat $work/objects && printf '\n# kha: kinds\n' && cat $work/kinds; } | gzip -n >$work/objects.gz
 mv $work/objects.gz "$result"
