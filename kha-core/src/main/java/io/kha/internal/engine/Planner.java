@@ -95,6 +95,7 @@ final class Planner {
                         + " of " + u.host(),
                 "make the step announce its reads (Step.reads), and ask for the same reads each time")));
         Deadlock.of(cluster, postponements.agenda().ordered(recipe)).ifPresent(problems::add);
+        steps.replaceAll(digests::recorded);
         nameLosses();
         facts.forget(Fleet.API, forReviews); // or an apply would read them again whenever it asks the API
     }
@@ -303,7 +304,8 @@ final class Planner {
                     c.ops().stream().map(this::shown).toList(),
                     open,
                     diff,
-                    digests.seen(node.host(), touched(node.host(), c.ops()))));
+                    ""));
+            digests.end(node.step().id(), node.host(), touched(node.host(), c.ops()));
             ops.put(node.step().id() + "@" + node.host().name(), c.ops());
             for (Op op : c.ops()) {
                 overlay.lay(node.host(), op);

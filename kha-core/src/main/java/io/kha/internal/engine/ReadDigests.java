@@ -1,12 +1,14 @@
 package io.kha.internal.engine;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
 import io.kha.PlannedStep;
+import io.kha.internal.shell.Sha256;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
 import io.kha.step.Fleet;
@@ -16,16 +18,20 @@ import io.kha.transport.ContainerState;
 import io.kha.transport.FileState;
 import io.kha.transport.ImageList;
 import io.kha.transport.Read;
+import java.lang.ref.SoftReference;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +51,8 @@ final class ReadDigests {
     private final Facts facts;
     private final Map<Read<?>, String> ids = new HashMap<>();
     private final Map<Host, Set<Read<?>>> used = new LinkedHashMap<>();
+    private final Map<List<String>, Map<Host, Set<Read<?>>>> decided = new HashMap<>();
+    private final Map<ApiAnswer, SoftReference<byte[]>> texts = new WeakHashMap<>();
 
     ReadDigests(Facts facts) {
         this.facts = facts;
@@ -60,20 +68,47 @@ final class ReadDigests {
         return used.computeIfAbsent(host, any -> new HashSet<>());
     }
 
-    /** The record of the decision. Reads that the step itself changes on its host do not count: the plan's diff shows them. */
-    String seen(Host own, Set<Read<?>> changes) {
+    /** Ends a decision for a change. Reads that the step itself changes on its host do not count: the plan's diff shows them. */
+    void end(String step, Host own, Set<Read<?>> changes) {
         asked(own).removeAll(changes);
-        var hosts = new TreeMap<String, String>();
-        used.forEach((host, reads) -> hosts.put(host.name(), digest(host, reads)));
-        return written(hosts);
+        decided.put(List.of(step, own.name()), Map.copyOf(used));
+        used.clear();
     }
 
+    /** The step with the record of its last decision. Answers may have megabytes, so a plan's earlier passes get no digests. */
+    PlannedStep recorded(PlannedStep step) {
+        var hosts = new TreeMap<String, String>();
+        Objects.requireNonNull(decided.get(List.of(step.id(), step.host())))
+                .forEach((host, reads) -> hosts.put(host.name(), digest(host, reads)));
+        return new PlannedStep(
+                step.id(), step.title(), step.host(), step.reason(), step.ops(), step.open(), step.diff(), written(hosts));
+    }
+
+    /** Of the text {@code true {ID=ANSWER, ID=ANSWER}}, which is never held whole. */
     private String digest(Host host, Collection<Read<?>> reads) {
-        var answers = new TreeMap<String, String>();
-        reads.forEach(read -> answers.put(id(read), text(read, facts.find(host, read))));
-        var digest =
-                TextDigest.of((facts.silence(host) == null) + " " + answers).substring(0, DIGEST_LENGTH);
-        return String.join(":", Lists.concat(List.of(digest), answers.keySet()));
+        var byId = new TreeMap<String, Read<?>>();
+        reads.forEach(read -> byId.put(id(read), read));
+        var sha = Sha256.start();
+        sha.update(((facts.silence(host) == null) + " {").getBytes(UTF_8));
+        byId.forEach((id, read) -> {
+            sha.update(((id.equals(byId.firstKey()) ? "" : ", ") + id + "=").getBytes(UTF_8));
+            sha.update(bytes(read, facts.find(host, read)));
+        });
+        var digest = HexFormat.of().formatHex(sha.digest("}".getBytes(UTF_8))).substring(0, DIGEST_LENGTH);
+        return String.join(":", Lists.concat(List.of(digest), byId.keySet()));
+    }
+
+    /** Many steps use the same answers of the API. Their texts are kept while the heap has room. */
+    private byte[] bytes(Read<?> read, @Nullable Object answer) {
+        var kept = answer instanceof ApiAnswer api ? texts.get(api) : null;
+        var bytes = kept == null ? null : kept.get();
+        if (bytes == null) {
+            bytes = text(read, answer).getBytes(UTF_8);
+            if (answer instanceof ApiAnswer api) {
+                texts.put(api, new SoftReference<>(bytes));
+            }
+        }
+        return bytes;
     }
 
     private String id(Read<?> read) {
