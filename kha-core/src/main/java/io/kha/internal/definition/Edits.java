@@ -82,7 +82,7 @@ public final class Edits {
                                         ? name.replaceFirst("[^.]*", "network")
                                         : setting);
         var shown = Pattern.compile(
-                Pattern.quote(place.path()) + (name.endsWith(".values") ? "(\\..*)?" : "(\\.text|\\.manifests)?"));
+                Pattern.quote(place.path()) + (name.endsWith(".values") ? "(\\..*)?" : "(\\.text|\\.manifests|\\.chart)?"));
         if (found.stream().noneMatch(edit -> shown.matcher(edit.subject()).matches())) {
             add(place, HIDDEN, HIDDEN, place.before("the content has changed"));
         }
@@ -103,7 +103,8 @@ public final class Edits {
         if (before.equals(after)) {
             return;
         }
-        var place = parent.at(key, key.equals("version") && after.isValueNode() && before.isValueNode() ? "" : key);
+        boolean implied = key.equals("version") || (parent.path().matches("addons\\.install\\.[^.]+") && key.matches("chart|manifests"));
+        var place = parent.at(key, implied && after.isValueNode() && before.isValueNode() ? "" : key);
         var present =
                 Stream.of(before, after).filter(node -> !node.isMissingNode()).toList();
         var filled = !before.isEmpty() || !after.isEmpty();

@@ -12,6 +12,9 @@ public final class StepsText {
     /** So many variants of a step are easier to read whole. */
     private static final int FEW = 5;
 
+    /** A longer call of a script has a list, such as all CRDs of a chart. */
+    private static final int LONG = 400;
+
     private StepsText() {}
 
     /** Hosts on which a step does the same. */
@@ -53,7 +56,20 @@ public final class StepsText {
         text.append("\n  wanted: ").append(step.title());
         text.append(step.open() ? "; " : "; found: ").append(step.reason().replace(Shown.BREAK, ";\n      "));
         text.append(step.open() ? "  (known after apply: at most this)\n" : "\n");
-        step.diff().forEach(line -> text.append("    ").append(line).append('\n'));
+        var diff = step.diff();
+        for (int from = 0, to = 1; to <= diff.size(); to++) {
+            var line = diff.get(from);
+            boolean script = line.startsWith("script ");
+            if (!script || to == diff.size() || !diff.get(to).equals(line)) {
+                text.append("    ").append(script && line.length() > LONG ? wrapped(line) : line);
+                text.append(to - from > 1 ? "  (" + (to - from) + " times)\n" : "\n");
+                from = to;
+            }
+        }
+    }
+
+    private static String wrapped(String line) {
+        return line.replaceAll("\\G(.{1,120}|\\S+)( |$)", "$1\n        ").stripTrailing();
     }
 
     private static void byDifferences(List<Group> groups, StringBuilder text) {

@@ -64,6 +64,17 @@ class EditsTest {
     }
 
     @Test
+    void anotherArchiveOfAChartIsOneEdit() {
+        var text = "addons: {install: [{name: shop, chart: shop-1.tgz}]}";
+        assertEquals(
+                "[chart shop shop-1.tgz -> shop-2.tgz]",
+                Edits.between(
+                                new NormalForm(text, Map.of("addons.shop", "1"), Map.of()),
+                                new NormalForm(text.replace('1', '2'), Map.of("addons.shop", "2"), Map.of()))
+                        .toString());
+    }
+
+    @Test
     void twoHundredHostsShareALine() {
         var workers = IntStream.range(0, 200).mapToObj(i -> "10.0.1." + i).toList();
         var lines = HighlightsText.brief(edits("{runtime: docker}", "{workers: " + workers + "}"))

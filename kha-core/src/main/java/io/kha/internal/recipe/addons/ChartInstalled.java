@@ -193,7 +193,7 @@ final class ChartInstalled extends NamedStep implements Destructive {
                 lines.add("kha cannot tell what its upgrade hooks do" + (rendering.isPresent() ? ": " : "; the last revision has ") + Lists.few(hooks));
             }
         });
-        return lines.stream().map(line -> Shown.BREAK + Shown.plain(line)).collect(Collectors.joining());
+        return lines.stream().map(line -> Shown.BREAK + Shown.reason(line)).collect(Collectors.joining());
     }
 
     @Override
