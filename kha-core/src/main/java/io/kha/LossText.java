@@ -1,12 +1,17 @@
 package io.kha;
 
+import io.kha.internal.document.StepsText;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** How a plan shows what it destroys. */
 final class LossText {
+    /** More objects than these would push their fate off the screen, so they are listed below it. */
+    private static final int FEW = 10;
+
     private LossText() {}
 
     /** The number of things of each kind, for a plan's first line. */
@@ -48,7 +53,14 @@ final class LossText {
                         LinkedHashMap::new,
                         Collectors.mapping(Loss::where, Collectors.toCollection(LinkedHashSet::new))));
         var text = new StringBuilder();
-        places.forEach((what, where) -> text.append("- " + String.join(", ", where) + ": " + what + "\n"));
+        places.forEach((what, where) -> {
+            boolean many = where.size() > FEW
+                    && losses.stream().allMatch(it -> !it.what().equals(what) || it.kind().equals(Loss.OBJECT));
+            text.append("- " + (many ? counted(Loss.OBJECT, where.size()) : String.join(", ", where)) + ": " + what + "\n");
+            if (many) {
+                text.append("    " + StepsText.wrapped(String.join(", ", new TreeSet<>(where)), "    ") + "\n");
+            }
+        });
         return text.toString();
     }
 }

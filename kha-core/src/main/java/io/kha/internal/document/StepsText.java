@@ -61,15 +61,16 @@ public final class StepsText {
             var line = diff.get(from);
             boolean script = line.startsWith("script ");
             if (!script || to == diff.size() || !diff.get(to).equals(line)) {
-                text.append("    ").append(script && line.length() > LONG ? wrapped(line) : line);
+                text.append("    ").append(script && line.length() > LONG ? wrapped(line, "        ") : line);
                 text.append(to - from > 1 ? "  (" + (to - from) + " times)\n" : "\n");
                 from = to;
             }
         }
     }
 
-    private static String wrapped(String line) {
-        return line.replaceAll("\\G(.{1,120}|\\S+)( |$)", "$1\n        ").stripTrailing();
+    /** Breaks a line between words, and indents all parts but the first. */
+    public static String wrapped(String line, String indent) {
+        return line.replaceAll("\\G(.{1,120}|\\S+)( |$)", "$1\n" + indent).stripTrailing();
     }
 
     private static void byDifferences(List<Group> groups, StringBuilder text) {
