@@ -8,7 +8,6 @@ import io.kha.internal.step.ParseCache;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.LinkedHashSet;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +38,19 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
 
     public static boolean isCrd(JsonNode object) {
         return object.path("apiVersion").asText().equals("apiextensions.k8s.io/v1");
+    }
+
+    /** Tells whether an object is of a CRD's kind. */
+    static Predicate<ObjectName> defines(JsonNode crd) {
+        var kind = crd.at("/spec/names/kind").asText();
+        var group = crd.at("/spec/group").asText();
+        return object -> object.kind().equals(kind) && object.group().equals(group);
+    }
+
+    /** The list of all objects of a CRD. */
+    static Read.Api objects(JsonNode crd, String version) {
+        var spec = new Doc(crd).at("spec");
+        return new Read.Api("/apis/" + spec.text("group") + "/" + version + "/" + spec.text("names", "plural"));
     }
 
     public String name() {
@@ -86,8 +99,7 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
 
     /** Whether an object is of this kind, in a version that is no longer served. */
     public boolean strands(ObjectName object) {
-        return object.kind().equals(given.at("/spec/names/kind").asText())
-                && object.group().equals(given.at("/spec/group").asText())
+        return defines(given).test(object)
                 && !version(object.apiVersion().replaceFirst(".*/", "")).path("served").asBoolean();
     }
 
@@ -113,8 +125,7 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
             var version = before.path("name").asText();
             var schema = version(version).at(SCHEMA);
             if (before.path("storage").asBoolean() && before.path("served").asBoolean() && once("narrow", () -> narrows(before.at(SCHEMA), schema))) {
-                var list = new Read.Api("/apis/" + live.at("/spec/group").asText() + "/" + version + "/" + live.at("/spec/names/plural").asText());
-                new LiveObjects(api).answers(List.of(list)).values().stream()
+                new LiveObjects(api).answers(List.of(objects(live, version))).values().stream()
                         .flatMap(answer -> Lists.stream(answer.path("items")))
                         .map(it -> it.<ObjectNode>deepCopy().remove(List.of("apiVersion", "kind", "metadata", "status")))
                         .forEach(object -> undefined(object, schema, "", fields));
@@ -123,7 +134,7 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
         var what = source + " no longer defines " + Lists.few(List.copyOf(fields)) + ", so objects of this kind lose their values there";
         return fields.isEmpty()
                 ? List.of()
-                : List.of(Loss.of(Loss.OBJECT_DATA, Fleet.API.name(), ObjectName.DEFINITION + "/" + name(), step, what));
+                : List.of(ObjectName.of(live, "").loss(Loss.OBJECT_DATA, step, what));
     }
 
     /** Whether a schema may keep less than the one before it. Only then are the objects read, which may be thousands. */

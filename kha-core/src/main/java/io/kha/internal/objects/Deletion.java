@@ -61,6 +61,14 @@ public record Deletion(Seen api, String step) {
         Map<String, JsonNode> first(Fleet fleet);
     }
 
+    /** Tells whether an object is, or would go with, a live namespace or CRD. A purge must not delete one that a staying object needs. */
+    public static Predicate<ObjectName> holds(JsonNode live) {
+        var holder = ObjectName.of(live, "");
+        return holder.isCrd()
+                ? CrdChange.defines(live).or(it -> it.isCrd() && it.name().equals(holder.name()))
+                : it -> holder.isNamespace() && it.namespace().equals(holder.name());
+    }
+
     /** These live objects, what is in those that are namespaces or CRDs, and the PVCs that any of them owns. Each is named once. */
     public <K> List<Loss> losses(Map<K, JsonNode> deleted, Function<K, String> reason) {
         var byUid = new LinkedHashMap<String, Loss>();
@@ -101,20 +109,17 @@ public record Deletion(Seen api, String step) {
     }
 
     private static Stream<Contents> contents(JsonNode live) {
-        var kind = live.path("kind").asText();
         if (Turn.of(ObjectName.of(live, "")) == Turn.NAMESPACES) {
             return NAMED.stream()
                     .map(line -> line.replace("%s", "namespaces/" + name(live)).split(" ", -1))
                     .map(it -> new Contents(
                             "namespace " + name(live), it[0], new Read.Api(it[1]), it[0].equals(ObjectName.CLAIM)));
         }
-        var group = "/apis/" + live.at("/spec/group").asText() + "/";
-        var plural = "/" + live.at("/spec/names/plural").asText();
         return Lists.stream(live.at("/spec/versions"))
-                .filter(it -> kind.equals(ObjectName.DEFINITION) && it.path("served").asBoolean())
+                .filter(it -> ObjectName.of(live, "").isCrd() && it.path("served").asBoolean())
                 .max(Comparator.comparing(it -> it.path("storage").asBoolean())) // needs no conversion webhook
-                .map(it -> new Read.Api(group + it.path("name").asText() + plural))
-                .map(read -> new Contents("CRD " + name(live), live.at("/spec/names/kind").asText(), read, true))
+                .map(it -> CrdChange.objects(live, it.path("name").asText()))
+                .map(read -> new Contents("CRD " + name(live), new Doc(live).text("spec", "names", "kind"), read, true))
                 .stream();
     }
 
@@ -207,8 +212,6 @@ public record Deletion(Seen api, String step) {
 
     /** The kind is given, because the items of a list have none. */
     private Loss loss(String kind, JsonNode live, String what) {
-        var namespace = live.at("/metadata/namespace").asText("");
-        var name = (namespace.isEmpty() ? "" : namespace + "/") + kind + "/" + name(live);
-        return Loss.of(Loss.OBJECT, Fleet.API.name(), name, step, what);
+        return new ObjectName("", kind, new Doc(live).namespace(), name(live)).loss(Loss.OBJECT, step, what);
     }
 }

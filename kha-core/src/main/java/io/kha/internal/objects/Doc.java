@@ -161,14 +161,22 @@ public record Doc(JsonNode node) {
         return text("metadata", "namespace");
     }
 
+    /** Empty if the object has no such annotation. */
+    public String annotation(String key) {
+        return text("metadata", "annotations", key);
+    }
+
+    public boolean isEndedJob() {
+        return kind().equals("Job") && (is("Complete") || is("Failed"));
+    }
+
     public Instant created() {
         return instant(text("metadata", "creationTimestamp"));
     }
 
     /** The Helm release that an object names, as {@code namespace/name}. */
     public String release() {
-        var marks = at("metadata", "annotations");
-        return marks.text("meta.helm.sh/release-namespace") + "/" + marks.text("meta.helm.sh/release-name");
+        return annotation("meta.helm.sh/release-namespace") + "/" + annotation("meta.helm.sh/release-name");
     }
 
     /** A pod itself, or the pod template of an object of this kind. */

@@ -84,10 +84,10 @@ public final class Kinds {
     /** With the kinds that these objects define. */
     public Kinds(List<Doc> objects) {
         for (var object : objects) {
-            if (object.text("kind").equals("CustomResourceDefinition")) {
+            if (object.kind().equals("CustomResourceDefinition")) {
                 var names = object.at("spec", "names");
                 defined.put(
-                        object.text("spec", "group") + "/" + names.text("kind"),
+                        object.text("spec", "group") + "/" + names.kind(),
                         new Resource(
                                 names.text("plural"),
                                 object.text("spec", "scope").equals("Namespaced")));
@@ -116,7 +116,7 @@ public final class Kinds {
 
     /** The kind of an object, if Kubernetes or the manifest defines it. */
     public Optional<Resource> known(Doc object) {
-        var kind = object.text("kind");
+        var kind = object.kind();
         var version = object.text("apiVersion");
         return defined(version, kind).or(() -> Optional.of(new Resource(plural(kind), !CLUSTER_WIDE.contains(kind)))
                 .filter(any -> isOwn(version)));
@@ -125,15 +125,15 @@ public final class Kinds {
     /** Where an object of a kind that nobody has defined yet is likely to be. */
     public static Resource assumed(Doc object) {
         return new Resource(
-                plural(object.text("kind")),
-                !object.text("metadata", "namespace").isEmpty());
+                plural(object.kind()),
+                !object.namespace().isEmpty());
     }
 
     /** A kind in the API's list of the kinds of a group. */
     public static Optional<Resource> served(Doc list, String kind) {
         return list.at("resources").items().stream()
                 .filter(each ->
-                        each.text("kind").equals(kind) && !each.text("name").contains("/"))
+                        each.kind().equals(kind) && !each.text("name").contains("/"))
                 .map(each ->
                         new Resource(each.text("name"), each.text("namespaced").equals("true")))
                 .findFirst();
@@ -142,8 +142,8 @@ public final class Kinds {
     /** Whether an object's names can be parts of a path. */
     public static boolean hasPath(Doc object) {
         return object.text("apiVersion").matches("v1|[a-z0-9][a-z0-9.-]*/[a-z0-9]+")
-                && object.text("kind").matches("\\w+")
-                && object.text("metadata", "namespace").matches("[a-z0-9-]*")
+                && object.kind().matches("\\w+")
+                && object.namespace().matches("[a-z0-9-]*")
                 && object.name().matches(NAME);
     }
 
@@ -190,7 +190,7 @@ public final class Kinds {
 
     /** The objects of a kind without asking an API: there may be none yet. */
     public Resource require(Doc object) {
-        var kind = object.text("kind");
+        var kind = object.kind();
         var version = object.text("apiVersion");
         return known(object)
                 .orElseThrow(() -> new KhaException("the manifest has a " + kind + " of " + version

@@ -72,7 +72,7 @@ public final class ManagedFields {
                 .filter(managers)
                 .flatMap(entry -> leaves(entry.at("fieldsV1"), List.of()))
                 .map(field ->
-                        object.text("kind").equals("Secret") && field.get(0).equals("f:stringData")
+                        object.kind().equals("Secret") && field.get(0).equals("f:stringData")
                                 ? Lists.concat(List.of("f:data"), field.subList(1, field.size()))
                                 : field);
     }

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Loss;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
-import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.ApiAnswer;
 import java.nio.charset.StandardCharsets;
@@ -203,7 +202,7 @@ public final class ObjectChanges {
     public static <K> List<String> untold(Map<K, ObjectChanges> all, Function<K, String> name, Seen api) {
         var lines = new ArrayList<String>();
         all.forEach(
-                (key, it) -> it.untold(api).ifPresent(why -> lines.add(name.apply(key) + " may differ, but " + why)));
+                (key, it) -> it.untold(api).ifPresent(why -> lines.add(Shown.plain(name.apply(key) + " may differ, but " + why))));
         return lines;
     }
 
@@ -228,6 +227,7 @@ public final class ObjectChanges {
 
     /** The same for a manifest, of whose installed version only the marks are known. */
     public List<String> overwrittenByMarks(List<FieldMarks.Field> removed, Seen api) {
+        var names = removed.stream().map(it -> name(it.name())).toList();
         var sure = removed.stream()
                 .filter(it -> !it.blank())
                 .map(it -> name(it.name()))
@@ -237,9 +237,7 @@ public final class ObjectChanges {
                 sure,
                 !removed.isEmpty(),
                 (name, owners) -> owners.isEmpty()
-                        && removed.stream()
-                                .map(it -> name(it.name()))
-                                .anyMatch(name.replaceAll("\\[.*?]", "[]")::equals),
+                        && names.contains(name.replaceAll("\\[.*?]", "[]")),
                 api);
     }
 
@@ -342,13 +340,9 @@ public final class ObjectChanges {
     }
 
     /** The loss of changes by hand. */
-    public static Loss loss(String object, List<String> fields, String step, String unless) {
-        return Loss.of(
-                Loss.CHANGE_BY_HAND,
-                Fleet.API.name(),
-                object,
-                step,
-                "the change by hand of " + Shown.plain(Lists.few(fields)) + " is taken back"
-                        + (unless.isEmpty() ? "; to keep it, put it into the add-on" : ", unless " + unless));
+    public static Loss loss(ObjectName object, List<String> fields, String step, String unless) {
+        var what = "the change by hand of " + Shown.plain(Lists.few(fields)) + " is taken back"
+                + (unless.isEmpty() ? "; to keep it, put it into the add-on" : ", unless " + unless);
+        return object.loss(Loss.CHANGE_BY_HAND, step, what);
     }
 }

@@ -1,8 +1,11 @@
 package io.kha.internal.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Chart;
+import io.kha.Loss;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
+import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,6 +35,11 @@ public record ObjectName(String apiVersion, String kind, String namespace, Strin
                 object.at("/metadata/name").asText());
     }
 
+    /** Stands for a chart's release, which lives in its namespace like an object. */
+    public static ObjectName release(Chart chart) {
+        return new ObjectName("", "Release", chart.namespace(), chart.name());
+    }
+
     /** The objects of a document: its items if it is a list, otherwise itself. */
     public static Stream<JsonNode> unlisted(JsonNode document) {
         return document.path("kind").asText().endsWith("List") && document.has("items")
@@ -51,10 +59,8 @@ public record ObjectName(String apiVersion, String kind, String namespace, Strin
     }
 
     /** Where the API has the objects, if it serves their kinds. */
-    public static Map<ObjectName, String> paths(Collection<ObjectName> objects, Fleet fleet) {
-        var paths = new LinkedHashMap<ObjectName, String>();
-        new LiveObjects(fleet.seen(Fleet.API)).paths(objects).forEach((object, read) -> paths.put(object, read.path()));
-        return paths;
+    public static Map<ObjectName, Read.Api> paths(Collection<ObjectName> objects, Fleet fleet) {
+        return new LiveObjects(fleet.seen(Fleet.API)).paths(objects);
     }
 
     /** The objects that are among the others. Only the API knows whether a kind belongs to namespaces, so it is asked where that decides. */
@@ -101,6 +107,18 @@ public record ObjectName(String apiVersion, String kind, String namespace, Strin
 
     public String group() {
         return Kinds.group(apiVersion);
+    }
+
+    public boolean isCrd() {
+        return kind.equals(DEFINITION);
+    }
+
+    public boolean isNamespace() {
+        return kind.equals(NAMESPACE);
+    }
+
+    public Loss loss(String kindOfLoss, String step, String what) {
+        return Loss.of(kindOfLoss, Fleet.API.name(), toString(), step, what);
     }
 
     /** Whether data would go with the object, which is why it is only deleted when asked. */

@@ -13,6 +13,12 @@ public abstract class FixedReadsStep extends NamedStep {
         this.reads = reads;
     }
 
+    /** A step of the add-on with this name. */
+    protected FixedReadsStep(StepId id, String addon, String title, List<Read<?>> reads) {
+        super(id, addon, title);
+        this.reads = reads;
+    }
+
     @Override
     public final List<Read<?>> reads(Scope scope) {
         return reads;

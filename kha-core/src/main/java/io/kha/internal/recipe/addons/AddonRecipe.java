@@ -9,7 +9,7 @@ import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.AllAddons;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepSeries;
 import io.kha.internal.step.Trait;
@@ -18,10 +18,8 @@ import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -195,14 +193,9 @@ public final class AddonRecipe {
     }
 
     /** Refuses an add-on that the recipe has no steps for. */
-    private static final class Impossible extends NamedStep {
+    private static final class Impossible extends FixedReadsStep {
         Impossible(Addon addon) {
-            super(addon instanceof Chart ? StepId.CHART : StepId.MANIFESTS, addon.name(), addon.toString());
-        }
-
-        @Override
-        public List<Read<?>> reads(Scope scope) {
-            return List.of();
+            super(addon instanceof Chart ? StepId.CHART : StepId.MANIFESTS, addon.name(), addon.toString(), List.of());
         }
 
         @Override

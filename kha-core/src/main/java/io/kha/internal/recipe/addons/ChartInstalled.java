@@ -5,21 +5,19 @@ import io.kha.Loss;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.recipe.base.PasswordFiles;
+import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.FleetCache;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,23 +26,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code chart/NAME}: a release has the definition's chart and values. One master runs Helm. */
-final class ChartInstalled extends NamedStep implements Destructive {
+final class ChartInstalled extends FixedReadsStep implements Destructive {
     private final Chart chart;
     private final boolean restoring;
 
     ChartInstalled(Chart chart, boolean restoring) {
-        super(StepId.CHART, chart.name(), "the chart " + chart.name());
+        super(StepId.CHART, chart.name(), "the chart " + chart.name(), Rendering.reads(chart));
         this.chart = chart;
         this.restoring = restoring;
     }
 
     ChartInstalled inRestore() {
         return new ChartInstalled(chart, true);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.file(Helm.PROGRAM), PasswordFiles.MACHINE, Rendering.file(chart));
     }
 
     @Override
@@ -225,17 +218,8 @@ final class ChartInstalled extends NamedStep implements Destructive {
     }
 
     private List<Op> unrendered(Seen seen) {
-        return isRendered(seen) ? List.of(new Op.Remove(Rendering.file(chart).path())) : List.of();
-    }
-
-    private boolean isRendered(Seen seen) {
-        try {
-            return seen.get(Rendering.file(chart)).exists();
-        } catch (UnknownRead unknown) {
-            if (unknown.why() != UnknownRead.Why.UNSETTLED) {
-                throw unknown;
-            }
-            return true;
-        }
+        var file = Rendering.file(chart);
+        boolean rendered = Settled.get(seen, file).map(it -> it.exists()).orElse(true);
+        return rendered ? List.of(new Op.Remove(file.path())) : List.of();
     }
 }

@@ -4,14 +4,16 @@ package io.kha.internal.recipe.addons;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.internal.objects.CrdChange;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.util.List;
@@ -54,9 +56,9 @@ final class ChartKinds {
 
     private static boolean isHelms(JsonNode live) {
         return Helm.release(live).equals("/")
-                && Lists.stream(live.at("/metadata/managedFields"))
-                        .filter(entry -> entry.at("/fieldsV1/f:spec").has("f:versions"))
-                        .allMatch(entry -> entry.path("manager").asText().equals("helm"));
+                && ManagedFields.entries(new Doc(live))
+                        .filter(entry -> entry.has("fieldsV1", "f:spec", "f:versions"))
+                        .allMatch(entry -> entry.text("manager").equals("helm"));
     }
 
     private static boolean isShared(CrdChange crd, Chart chart, Fleet now) {
@@ -78,16 +80,12 @@ final class ChartKinds {
 
     /** Writes the file that the script {@code helm} applies before an upgrade. */
     static List<Op> ops(Chart chart, Fleet fleet) {
-        try {
-            var crds = Rendering.of(chart, Rendering.Mode.SERVER, fleet).stream()
-                    .flatMap(it -> outdated(it, fleet).stream().map(CrdChange::given))
-                    .toList();
-            return crds.isEmpty() ? List.of() : List.of(Helm.documents(FILE, WHAT, crds, Content::of, fleet));
-        } catch (UnknownRead u) {
-            if (u.why() != UnknownRead.Why.UNSETTLED) {
-                throw u;
-            }
+        var crds = Settled.unlessPending(() -> Rendering.of(chart, Rendering.Mode.SERVER, fleet).stream()
+                .flatMap(it -> outdated(it, fleet).stream().map(CrdChange::given))
+                .toList());
+        if (crds.isEmpty()) {
             return List.of(NeededOps.written(FILE, "0600", new Content.Later(WHAT)));
         }
+        return crds.get().isEmpty() ? List.of() : List.of(Helm.documents(FILE, WHAT, crds.get(), Content::of, fleet));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.objects.Deletion;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
@@ -11,7 +12,6 @@ import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,21 +48,14 @@ final class ChartLosses {
         return live.keySet();
     }
 
-    /** The claims that go with objects. */
-    static List<Loss> claims(Collection<JsonNode> going, String step, Fleet now) {
-        return new Deletion(now.seen(Fleet.API), step)
-                .ownedClaims(going.stream().map(LiveObjects::uid).collect(Collectors.toSet()));
-    }
-
     /** What is lost when Helm runs for a chart, as far as that is known: without a rendering it is not. */
     static List<Loss> of(Chart chart, String step, Fleet now) {
         var losses = new ArrayList<Loss>();
         var before = ChartState.upgraded(chart, now);
+        var unknown = new ObjectName("", "?", chart.namespace(), chart.name());
         before.flatMap(Revision::unreadable)
-                .ifPresent(why -> losses.add(loss(
-                        chart.namespace() + "/?/" + chart.name(),
-                        step,
-                        "the upgrade may delete objects that kha does not know, because " + why)));
+                .map("the upgrade may delete objects that kha does not know, because "::concat)
+                .ifPresent(what -> losses.add(unknown.loss(Loss.OBJECT, step, what)));
         var rendering = ChartState.difference(chart, now).isEmpty()
                 ? Optional.<Rendering>empty()
                 : Rendering.of(chart, before.isPresent() ? Rendering.Mode.EARLY : Rendering.Mode.CLIENT, now);
@@ -88,13 +81,13 @@ final class ChartLosses {
                 var moving = FleetCache.get(now, Move.class, () -> Move.all(now)).stream().map(Move::object).toList();
                 going.keySet().removeAll(ObjectName.among(going.keySet(), moving, now));
             }
-            var owned = claims(going.values(), step, now);
-            going.entrySet().removeIf(each -> each.getKey().kind().equals("Job") && hasEnded(each.getValue()));
-            going.forEach((object, live) -> losses.add(loss(
-                    live.at("/metadata").has("namespace") ? object.toString() : object.kind() + "/" + object.name(),
-                    step,
-                    "deleted, because the chart " + chart.name() + " no longer gives it")));
-            losses.addAll(owned);
+            var what = "deleted, because the chart " + chart.name() + " no longer gives it";
+            // A Job cannot be changed, so charts give it another name in each revision. One that has ended is no loss.
+            going.values().stream()
+                    .filter(live -> !new Doc(live).isEndedJob())
+                    .forEach(live -> losses.add(ObjectName.of(live, "").loss(Loss.OBJECT, step, what)));
+            var uids = going.values().stream().map(LiveObjects::uid).collect(Collectors.toSet());
+            losses.addAll(new Deletion(now.seen(Fleet.API), step).ownedClaims(uids));
             losses.addAll(emptiedSecrets(before.get(), given, step));
         }
         return Lists.concat(losses, scaledDown(before, given, step, now));
@@ -129,7 +122,7 @@ final class ChartLosses {
         var unless = given.isPresent() ? "" : "the chart now gives the same";
         return fields.entrySet().stream()
                 .filter(it -> !it.getValue().isEmpty())
-                .map(it -> ObjectChanges.loss(it.getKey().toString(), it.getValue(), step, unless))
+                .map(it -> ObjectChanges.loss(it.getKey(), it.getValue(), step, unless))
                 .toList();
     }
 
@@ -144,12 +137,8 @@ final class ChartLosses {
                         .filter(key -> filledKeys(next).noneMatch(key::equals))
                         .count();
                 if (lost > 0) {
-                    losses.add(Loss.of(
-                            Loss.OBJECT_DATA,
-                            Fleet.API.name(),
-                            object.toString(),
-                            step,
-                            "the chart " + before.name() + " removes or empties " + lost + " of its keys"));
+                    var what = "the chart " + before.name() + " removes or empties " + lost + " of its keys";
+                    losses.add(object.loss(Loss.OBJECT_DATA, step, what));
                 }
             }
         }
@@ -162,16 +151,5 @@ final class ChartLosses {
                 .filter(entry -> !entry.getValue().asText("").isEmpty())
                 .map(Map.Entry::getKey)
                 .distinct();
-    }
-
-    /** A Job cannot be changed, so charts give it another name in each revision. One that has ended is no loss. */
-    private static boolean hasEnded(JsonNode job) {
-        return Lists.stream(job.at("/status/conditions"))
-                .anyMatch(condition -> condition.path("type").asText().matches("Complete|Failed")
-                        && condition.path("status").asText().equals("True"));
-    }
-
-    private static Loss loss(String name, String step, String what) {
-        return Loss.of(Loss.OBJECT, Fleet.API.name(), name, step, what);
     }
 }

@@ -7,9 +7,9 @@ import io.kha.Secret;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -17,7 +17,6 @@ import io.kha.internal.util.Shown;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
@@ -35,13 +34,13 @@ import java.util.Optional;
  * {@code chart-objects/NAME}: the objects of a release are as its revision has them. The values come from Helm's record, so no hook runs and
  * none is drawn anew.
  */
-final class ChartObjects extends NamedStep implements MaintenanceStep, Destructive {
+final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Destructive {
     private static final String SURPLUS = "has keys that the chart no longer gives";
 
     private final Chart chart;
 
     ChartObjects(Chart chart) {
-        super(StepId.CHART_OBJECTS, chart.name(), "the objects of the chart " + chart.name());
+        super(StepId.CHART_OBJECTS, chart.name(), "the objects of the chart " + chart.name(), List.of(Revision.ALL));
         this.chart = chart;
     }
 
@@ -51,7 +50,7 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
         var all = new LinkedHashMap<ObjectName, ObjectChanges>();
         ObjectName.live(given.keySet(), now).forEach((object, live) -> {
             if (Helm.release(live).equals(chart.namespace() + "/" + chart.name())) {
-                var path = Objects.requireNonNull(paths.get(object));
+                var path = Objects.requireNonNull(paths.get(object)).path();
                 all.put(object, new ObjectChanges(path, Objects.requireNonNull(given.get(object)), live));
             }
         });
@@ -82,13 +81,6 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
                 .filter(revision -> ChartState.difference(chart, fleet).isEmpty());
     }
 
-    static boolean areOnlyChangedByHand(Chart chart, Fleet now) {
-        return settled(chart, now)
-                .filter(it ->
-                        ChartRepaired.lines(chart, now).isEmpty() && !byHand(chart, it, now).isEmpty())
-                .isPresent();
-    }
-
     /** A line for each object that differs, without any value. */
     static List<String> lines(Chart chart, Fleet fleet) {
         var lines = new ArrayList<String>();
@@ -101,54 +93,30 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
         return lines;
     }
 
-    /** A line for each object that cannot be compared, such as a claim that was made larger by hand. */
-    static List<String> untold(Chart chart, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
-        return settled(chart, fleet)
-                .map(revision ->
-                        ObjectChanges.untold(changes(chart, revision, now), Object::toString, now.seen(Fleet.API)))
-                .orElse(List.of());
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Revision.ALL);
-    }
-
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var before = ChartState.upgraded(chart, fleet);
-        if (before.isPresent()) {
-            return afterHelm(before.get(), fleet);
-        }
-        var lines = lines(chart, fleet);
-        if (lines.isEmpty()) {
-            return Decision.satisfied();
-        }
+        // A plan shows what an upgrade may leave, in custom resources and in Secrets. The chart's step names the losses.
+        boolean due = ChartState.upgraded(chart, fleet).isPresent();
         var now = PlannedFleet.advisory(fleet);
-        var revision = settled(chart, fleet).orElseThrow();
+        var api = now.seen(Fleet.API);
         var ops = new ArrayList<Op>();
-        changes(chart, revision, now).forEach((object, it) -> {
-            if (it.hasSurplusKeys() || !it.byHand(now.seen(Fleet.API)).isEmpty()) {
-                ops.add(mend(object, it, it.takingBack(now.seen(Fleet.API)), fleet));
-            }
+        installed(fleet).ifPresent(revision -> {
+            var given = revision.byObject();
+            changes(chart, revision, now).forEach((object, it) -> {
+                if (it.hasSurplusKeys()
+                        || !it.byHand(api).isEmpty()
+                        || (due && Objects.requireNonNull(given.get(object)).has("stringData"))) {
+                    ops.add(mend(object, it, due ? "{}" : it.takingBack(api), fleet));
+                }
+            });
         });
-        return Decision.change(Shown.plain(String.join("; ", lines)), ops);
+        return due || ops.isEmpty()
+                ? Decision.of("only if Helm leaves them different from the chart's", ops)
+                : Decision.change(Shown.plain(String.join("; ", lines(chart, fleet))), ops);
     }
 
-    /** For a plan: what an upgrade may leave, in custom resources and in Secrets. The chart's step names what is lost. */
-    private Decision afterHelm(Revision before, Fleet fleet) {
-        var now = PlannedFleet.advisory(fleet);
-        var given = before.byObject();
-        var ops = new ArrayList<Op>();
-        changes(chart, before, now).forEach((object, it) -> {
-            if (it.hasSurplusKeys()
-                    || !it.byHand(now.seen(Fleet.API)).isEmpty()
-                    || Objects.requireNonNull(given.get(object)).has("stringData")) {
-                ops.add(mend(object, it, "{}", fleet));
-            }
-        });
-        return Decision.of("only if Helm leaves them different from the chart's", ops);
+    private Optional<Revision> installed(Fleet fleet) {
+        return ChartState.upgraded(chart, fleet).or(() -> settled(chart, fleet));
     }
 
     /** Any object of a chart may have secret values, so a plan has no digest of it. */
@@ -170,17 +138,12 @@ final class ChartObjects extends NamedStep implements MaintenanceStep, Destructi
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
         var losses = new ArrayList<Loss>();
-        ChartState.upgraded(chart, fleet).or(() -> settled(chart, fleet)).stream()
+        installed(fleet).stream()
                 .flatMap(revision -> surplus(chart, revision, fleet).stream())
-                .forEach(object -> losses.add(Loss.of(
-                        Loss.OBJECT_DATA,
-                        Fleet.API.name(),
-                        object.toString(),
-                        id(),
-                        "it " + SURPLUS + "; they are removed")));
+                .forEach(it -> losses.add(it.loss(Loss.OBJECT_DATA, id(), "it " + SURPLUS + "; they are removed")));
         settled(chart, fleet).ifPresent(revision -> {
             var byHand = byHand(chart, revision, fleet);
-            byHand.forEach((object, fields) -> losses.add(ObjectChanges.loss(object.toString(), fields, id(), "")));
+            byHand.forEach((object, fields) -> losses.add(ObjectChanges.loss(object, fields, id(), "")));
             var given = revision.byObject();
             given.keySet().retainAll(byHand.keySet());
             losses.addAll(ChartLosses.scaledDown(Optional.empty(), given, id(), fleet));

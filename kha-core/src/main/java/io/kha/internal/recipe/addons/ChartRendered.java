@@ -1,22 +1,19 @@
 package io.kha.internal.recipe.addons;
 
 import io.kha.Chart;
-import io.kha.internal.recipe.base.PasswordFiles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
-import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.List;
 
 /** {@code chart-rendered/NAME}: it is known which objects a release is going to have, before Helm changes it. */
-final class ChartRendered extends NamedStep implements MaintenanceStep {
+final class ChartRendered extends FixedReadsStep implements MaintenanceStep {
     private static final String WHY =
             "the apply stops if the upgrade would delete something that the plan does not name";
 
@@ -25,40 +22,31 @@ final class ChartRendered extends NamedStep implements MaintenanceStep {
     private final Chart chart;
 
     ChartRendered(Chart chart) {
-        super(StepId.CHART_RENDERED, chart.name(), "the objects of the chart " + chart.name() + " are known");
+        super(StepId.CHART_RENDERED, chart.name(), "the objects of the chart " + chart.name() + " are known", Rendering.reads(chart));
         this.chart = chart;
     }
 
     @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.file(Helm.PROGRAM), PasswordFiles.MACHINE, Rendering.file(chart));
-    }
-
-    @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (Helm.runsOn(seen.host(), fleet)
-                && RefusedPods.arePossible(chart, fleet)
-                && ChartState.upgraded(chart, fleet).isEmpty()
-                && ChartState.difference(chart, fleet).isPresent()) {
-            return Decision.of(PODS, Rendering.needed(chart, Rendering.Mode.TRY, seen, fleet));
+        if (!Helm.runsOn(seen.host(), fleet) || !Releases.isDue(chart, fleet)) {
+            return Decision.satisfied();
         }
-        return Helm.runsOn(seen.host(), fleet)
-                        && ChartState.upgraded(chart, fleet).isPresent()
-                ? Decision.of(
-                        ChartState.difference(chart, fleet, false).orElseThrow() + "; " + WHY,
-                        Rendering.needed(chart, Rendering.Mode.SERVER, seen, fleet))
+        boolean upgrade = ChartState.upgraded(chart, fleet).isPresent();
+        var mode = upgrade ? Rendering.Mode.SERVER : Rendering.Mode.TRY;
+        var reason = upgrade ? ChartState.difference(chart, fleet, false).orElseThrow() + "; " + WHY : PODS;
+        boolean needed = upgrade || RefusedPods.arePossible(chart, fleet);
+        return needed && Rendering.of(chart, mode, fleet).isEmpty()
+                ? Decision.change(reason, Rendering.ops(chart, mode.word(), seen, fleet))
                 : Decision.satisfied();
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         boolean exists = unknown.why() == UnknownRead.Why.UNSETTLED; // otherwise there is no cluster yet
-        return Decision.of(
-                exists ? WHY : PODS,
-                Lists.concat(
-                        exists ? Rendering.ops(chart, "server", seen, fleet) : List.<Op>of(),
-                        RefusedPods.arePossible(chart, fleet)
-                                ? Rendering.ops(chart, "try", seen, fleet)
-                                : List.<Op>of()));
+        var ops = new ArrayList<Op>(exists ? Rendering.ops(chart, "server", seen, fleet) : List.of());
+        if (RefusedPods.arePossible(chart, fleet)) {
+            ops.addAll(Rendering.ops(chart, "try", seen, fleet));
+        }
+        return Decision.of(exists ? WHY : PODS, ops);
     }
 }

@@ -9,20 +9,17 @@ import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
-import io.kha.internal.recipe.base.PasswordFiles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,11 +30,11 @@ import java.util.stream.Stream;
  * {@code chart-repaired/NAME}: no object of a release is missing. They come from Helm's record, so no hook runs and no value is drawn anew.
  * A master makes them, because only the chart has the CRDs of its subcharts.
  */
-final class ChartRepaired extends NamedStep implements MaintenanceStep {
+final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
     private final Chart chart;
 
     ChartRepaired(Chart chart) {
-        super(StepId.CHART_REPAIRED, chart.name(), "no object of the chart " + chart.name() + " is missing");
+        super(StepId.CHART_REPAIRED, chart.name(), "no object of the chart " + chart.name() + " is missing", Rendering.reads(chart));
         this.chart = chart;
     }
 
@@ -51,7 +48,7 @@ final class ChartRepaired extends NamedStep implements MaintenanceStep {
 
     /** Jobs and pods end, and may be deleted then. */
     private static List<ObjectName> missing(Revision revision, Fleet now) {
-        var crds = revision.definitions().filter(it -> it.kind().equals(ObjectName.DEFINITION));
+        var crds = revision.definitions().filter(ObjectName::isCrd);
         var lasting = Stream.concat(crds, revision.objects()).filter(it -> !it.kind().matches("Job|Pod|"));
         return new LiveObjects(now.seen(Fleet.API)).missing(lasting.distinct().toList());
     }
@@ -60,11 +57,6 @@ final class ChartRepaired extends NamedStep implements MaintenanceStep {
         var missing = missing(chart, fleet);
         var served = ObjectName.paths(missing, PlannedFleet.advisory(fleet));
         return missing.stream().map(it -> Shown.plain(it + " is missing" + (served.containsKey(it) ? "" : ", and so is its CRD"))).toList();
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(Read.file(Helm.PROGRAM), PasswordFiles.MACHINE, Rendering.file(chart));
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -46,12 +47,12 @@ public final class ChartsCheck extends NamedCheck {
             boolean whole =
                     last.isPresent() && ChartReady.missing(last.get(), fleet).isEmpty();
             var remedy = "plan and apply the definition";
+            Function<String, Finding> differing =
+                    what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy);
             int before = findings.size();
             if (!UnreadSecrets.in(chart)) {
-                ChartState.difference(chart, fleet, false)
-                        .map(what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy))
-                        .ifPresent(findings::add);
-                ChartRepaired.lines(chart, fleet).forEach(what -> findings.add(whole ? warning("", about + what, remedy) : error("", about + what, remedy)));
+                ChartState.difference(chart, fleet, false).map(differing).ifPresent(findings::add);
+                ChartRepaired.lines(chart, fleet).stream().map(differing).forEach(findings::add);
                 Known.asked(() -> ChartObjects.lines(chart, fleet))
                         .orElse(List.of())
                         .forEach(what -> findings.add(warning(
@@ -90,10 +91,12 @@ public final class ChartsCheck extends NamedCheck {
         LiveObjects.together(parts.toList(), Known::asked); // the findings tell of reads that fail
     }
 
-    /** The objects that cannot be compared. One that cannot be read must not hide the findings that tell why. */
+    /** The objects that cannot be compared, such as a PVC that was made larger by hand. One that cannot be read must not hide the findings that tell why. */
     private static List<String> untold(Chart chart, Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
         try {
-            return ChartObjects.untold(chart, fleet).stream().map(Shown::plain).toList();
+            var all = ChartObjects.settled(chart, fleet).map(it -> ChartObjects.changes(chart, it, now));
+            return all.isEmpty() ? List.of() : ObjectChanges.untold(all.get(), Object::toString, now.seen(Fleet.API));
         } catch (UnknownRead u) {
             if (u.why() != UnknownRead.Why.UNANSWERED) {
                 throw u;

@@ -59,7 +59,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
     }
 
     private static boolean hasCrds(Revision last) {
-        return Stream.concat(last.objects(), last.definitions()).anyMatch(Purge::isCrd);
+        return Stream.concat(last.objects(), last.definitions()).anyMatch(ObjectName::isCrd);
     }
 
     /** Whether custom resources are left to Helm: a pre-delete hook may need them, or refuse their deletion. */
@@ -100,7 +100,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
         var going = early.isEmpty() ? Map.<ObjectName, JsonNode>of() : going(last, fleet);
         var first = new LinkedHashMap<String, JsonNode>();
         ObjectName.paths(early, PlannedFleet.advisory(fleet))
-                .forEach((object, path) -> first.compute(path, (key, none) -> going.get(object)));
+                .forEach((object, read) -> first.compute(read.path(), (key, none) -> going.get(object)));
         return first;
     }
 

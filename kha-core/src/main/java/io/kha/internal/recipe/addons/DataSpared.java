@@ -81,7 +81,7 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
         }
         var going = ChartsRemoved.going(last, now);
         going.values().removeIf(live -> live.at("/metadata/finalizers").isEmpty());
-        var crds = ObjectName.paths(going.keySet(), now).values().stream().map(Kinds::definition).toList();
+        var crds = ObjectName.paths(going.keySet(), now).values().stream().map(it -> Kinds.definition(it.path())).toList();
         var noted = FoundAddons.objects(now.seen(Fleet.API)).toList();
         var staying = ObjectName.among(noted.stream().map(Installed::object).toList(), Purge.objects(now), now);
         var dropped = noted.stream().filter(it -> !staying.contains(it.object())).toList();
@@ -105,7 +105,7 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
         ChartLosses.spared(last, now).forEach(spared::add);
         var served = ObjectName.paths(objects, now);
         var purged = Purge.crdsOfManifests(now).keySet().stream().map(ObjectName::name).toList();
-        served.values().removeIf(path -> purged.contains(Kinds.definition(path)));
+        served.values().removeIf(read -> purged.contains(Kinds.definition(read.path())));
         return last.sparing(object -> spared.contains(object) || !served.containsKey(object), fleet);
     }
 }

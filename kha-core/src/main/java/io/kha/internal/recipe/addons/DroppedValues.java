@@ -3,6 +3,7 @@ package io.kha.internal.recipe.addons;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.model.ChartValues;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
@@ -28,7 +29,6 @@ final class DroppedValues {
                         ? "the file of values has none, so the release loses "
                         : "the definition drops the secret value of ")
                 + Lists.few(lost) + "; the chart's defaults apply instead";
-        var name = chart.namespace() + "/Release/" + chart.name();
-        return lost.isEmpty() ? List.of() : List.of(Loss.of(Loss.OBJECT_DATA, Fleet.API.name(), name, step, what));
+        return lost.isEmpty() ? List.of() : List.of(ObjectName.release(chart).loss(Loss.OBJECT_DATA, step, what));
     }
 }

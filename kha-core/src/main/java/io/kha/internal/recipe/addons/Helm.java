@@ -94,9 +94,7 @@ final class Helm {
     }
 
     static boolean keeps(JsonNode object) {
-        return object.at("/metadata/annotations/helm.sh~1resource-policy")
-                .asText()
-                .equals("keep");
+        return new Doc(object).annotation("helm.sh/resource-policy").equals("keep");
     }
 
     /** What a plan shows in place of {@link #objects(String, Stream)} if it cannot know them. */

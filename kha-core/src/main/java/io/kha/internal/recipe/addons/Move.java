@@ -7,6 +7,7 @@ import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.objects.Installed;
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.objects.TakenOver;
@@ -62,13 +63,9 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
                 .filter(each -> !addons.purged().contains(each.addon()))
                 .map(Installed::object)
                 .toList();
-        var dropped = new ArrayList<ObjectName>();
-        ObjectName.live(ObjectName.without(noted, Purge.objects(now), now), now)
-                .forEach((object, live) -> {
-                    if (isOfManifests(live)) {
-                        dropped.add(object);
-                    }
-                });
+        var live = ObjectName.live(ObjectName.without(noted, Purge.objects(now), now), now);
+        live.values().removeIf(object -> !isOfManifests(object));
+        var dropped = new ArrayList<>(live.keySet());
         ChartsRemoved.dropped(now).stream()
                 .filter(last -> !addons.purged().contains(last.name()))
                 .flatMap(Revision::objects)
@@ -77,7 +74,7 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
     }
 
     static boolean isOfManifests(JsonNode live) {
-        return live.at("/metadata/annotations").has("io.kha/digest");
+        return live.at("/metadata/annotations").has(ManagedFields.DIGEST_KEY);
     }
 
     private static boolean isNobodys(JsonNode live) {
@@ -101,12 +98,9 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
             var objects = each.getValue();
             var moves = new ArrayList<Move>();
             var moving = ObjectName.among(objects.keySet(), leaving, now);
-            ObjectName.live(chart.takesOver() ? objects.keySet() : List.of(), now)
-                    .forEach((object, live) -> {
-                        if (isNobodys(live)) {
-                            moving.add(object);
-                        }
-                    });
+            var unowned = ObjectName.live(chart.takesOver() ? objects.keySet() : List.of(), now);
+            unowned.values().removeIf(live -> !isNobodys(live));
+            moving.addAll(unowned.keySet());
             var ofUpgraded = ObjectName.among(moving, left, now);
             ObjectName.live(moving, now).forEach((object, live) -> {
                 var wanted = Objects.requireNonNull(objects.get(object));
@@ -129,7 +123,7 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
 
     private static boolean wasFound(ObjectName object, JsonNode live, Fleet now) {
         var ofReleases = Revision.in(now, Revision.ALL).stream()
-                .filter(revision -> Helm.release(live).equals(revision.namespace() + "/" + revision.name()))
+                .filter(revision -> Helm.release(live).equals(revision.toString()))
                 .flatMap(revision -> revision.objectsBeforeKha(now));
         return live.at("/metadata/annotations").has(TakenOver.MARK)
                 || (isOfManifests(live) && FoundAddons.isTakenOver(live, now.seen(Fleet.API)))

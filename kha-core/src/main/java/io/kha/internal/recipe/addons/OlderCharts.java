@@ -2,9 +2,9 @@ package io.kha.internal.recipe.addons;
 
 import io.kha.Problem;
 import io.kha.internal.model.Charts;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
-import io.kha.step.UnknownRead;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,21 +19,18 @@ public final class OlderCharts {
 
     public static List<Problem> warnings(Fleet fleet) {
         var warnings = new ArrayList<Problem>();
-        try {
-            for (var chart : Charts.of(fleet.cluster())) {
-                var installed =
-                        ChartState.upgraded(chart, fleet).map(Revision::chart).orElse("");
-                var wanted = ChartState.version(chart, fleet);
-                if (isOlder(wanted, installed)) {
-                    warnings.add(Problem.warning(
-                            "add-on " + chart.name(),
-                            "the chart goes back from " + Shown.plain(installed) + " to " + Shown.plain(wanted)
-                                    + "; the older version may not read the data that the newer one has written",
-                            "check that the definition and the chart are the current ones"));
-                }
+        for (var chart : Charts.of(fleet.cluster())) {
+            // Unknown if there is no cluster yet, or the plan is not about add-ons.
+            var before = Known.orEmpty(() -> ChartState.upgraded(chart, fleet));
+            var installed = before.map(Revision::chart).orElse("");
+            var wanted = ChartState.version(chart, fleet);
+            if (isOlder(wanted, installed)) {
+                warnings.add(Problem.warning(
+                        "add-on " + chart.name(),
+                        "the chart goes back from " + Shown.plain(installed) + " to " + Shown.plain(wanted)
+                                + "; the older version may not read the data that the newer one has written",
+                        "check that the definition and the chart are the current ones"));
             }
-        } catch (UnknownRead u) {
-            return warnings; // there is no cluster yet, or the plan is not about add-ons
         }
         return warnings;
     }

@@ -93,12 +93,12 @@ public final class Purge {
                 Stream.of(last.objects(), last.definitions(), claims, Stream.of(own))
                         .flatMap(objects -> objects)
                         .filter(ObjectName::holdsData)
-                        .filter(it -> !it.kind().equals(ObjectName.NAMESPACE) || !isNeeded(it.name(), fleet))
+                        .filter(it -> !it.isNamespace() || !isNeeded(it.name(), fleet))
                         .forEach(object -> purged.put(object, last.name()));
             }
         }
         if (!purged.isEmpty()) {
-            var wanted = objects(fleet).stream().filter(it -> !isCrd(it)); // these are refused instead
+            var wanted = objects(fleet).stream().filter(it -> !it.isCrd()); // these are refused instead
             purged.keySet().removeAll(ObjectName.among(purged.keySet(), wanted.toList(), now));
         }
         return purged;
@@ -118,7 +118,7 @@ public final class Purge {
     static Map<ObjectName, String> crdsOfManifests(Fleet now) {
         var crds = new LinkedHashMap<ObjectName, String>();
         FoundAddons.objects(now.seen(Fleet.API))
-                .filter(noted -> includes(noted.addon(), now) && isCrd(noted.object()))
+                .filter(noted -> includes(noted.addon(), now) && noted.object().isCrd())
                 .forEach(noted -> crds.put(noted.object(), noted.addon()));
         crds.keySet().removeAll(ObjectName.among(crds.keySet(), objects(now), now));
         return crds;
@@ -161,7 +161,7 @@ public final class Purge {
         return ParseCache.get(fleet.seen(Fleet.API), List.of(Purge.class, text, namespace), text, same -> {
             var documents = YamlTrees.ifReadable(text).stream().flatMap(ObjectName::unlisted);
             var all = ObjectName.index(documents, namespace);
-            all.replaceAll((name, document) -> isCrd(name) ? JSON.missingNode() : document); // large, and always spared
+            all.replaceAll((name, document) -> name.isCrd() ? JSON.missingNode() : document); // large, and always spared
             if (!namespace.equals("default")) {
                 all.putIfAbsent(new ObjectName("v1", ObjectName.NAMESPACE, namespace, namespace), JSON.missingNode());
             }
@@ -192,23 +192,15 @@ public final class Purge {
                                 && object.getValue().namespace().equals(namespace));
     }
 
-    static boolean isCrd(ObjectName object) {
-        return object.kind().equals(ObjectName.DEFINITION);
-    }
-
     /** A line for each purged CRD that some of the staying objects need. */
     private static List<String> used(
             Map<ObjectName, String> purged, List<Map.Entry<String, ObjectName>> staying, Fleet fleet) {
-        var users = Lists.grouped(staying, each -> {
-            var object = each.getValue();
-            return isCrd(object) ? object.name() : object.group() + "/" + object.kind();
-        });
         var lines = new ArrayList<String>();
-        var crds = purged.keySet().stream().filter(Purge::isCrd).toList();
+        var crds = purged.keySet().stream().filter(ObjectName::isCrd).toList();
         ObjectName.live(crds, fleet).forEach((crd, live) -> {
-            var kind = live.at("/spec/group").asText() + "/" + live.at("/spec/names/kind").asText();
-            var names = Stream.of(crd.name(), kind)
-                    .flatMap(key -> users.getOrDefault(key, List.of()).stream())
+            var held = Deletion.holds(live);
+            var names = staying.stream()
+                    .filter(each -> held.test(each.getValue()))
                     .map(Map.Entry::getKey)
                     .collect(Collectors.toCollection(TreeSet::new));
             if (!names.isEmpty()) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.PlannedStep;
 import io.kha.internal.model.Charts;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.step.StepId;
@@ -30,7 +31,10 @@ public final class Releases {
 
     /** Whether a release has changes by hand, while Helm need not run and no object is missing. */
     public static boolean isOnlyChangedByHand(Chart chart, Fleet fleet) {
-        return ChartObjects.areOnlyChangedByHand(chart, fleet);
+        return ChartObjects.settled(chart, fleet)
+                .filter(it -> ChartRepaired.lines(chart, fleet).isEmpty())
+                .filter(it -> !ChartObjects.byHand(chart, it, fleet).isEmpty())
+                .isPresent();
     }
 
     /** By release, the pods of the hooks that these steps would run if they are still those of the last revision. */
@@ -57,7 +61,7 @@ public final class Releases {
             var object = ObjectName.of(hook, revision.namespace());
             if (object.kind().matches("Job|Pod")
                     && hook.at("/metadata/annotations/helm.sh~1hook").asText().contains(event)
-                    && (object.kind().equals("Job") ? hook.at("/spec/template") : hook) instanceof ObjectNode pod) {
+                    && new Doc(hook).pod(object.kind()).node() instanceof ObjectNode pod) {
                 pod.putObject("metadata")
                         .put("name", object.kind() + " " + object.name())
                         .put("namespace", object.namespace());

@@ -11,6 +11,7 @@ import io.kha.internal.objects.CrdChange;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.step.ParseCache;
 import io.kha.internal.util.LazySchemas;
 import io.kha.internal.util.Lists;
@@ -71,6 +72,10 @@ record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List
         return Read.secret(FOLDER + "/" + chart.name() + ".gz");
     }
 
+    static List<Read<?>> reads(Chart chart) {
+        return List.of(Read.file(Helm.PROGRAM), PasswordFiles.MACHINE, file(chart));
+    }
+
     /** Removes those of charts that the definition lacks, and all on a master that no longer runs Helm. They have the charts' Secrets. */
     static List<Op> abandoned(Seen master, Fleet fleet) {
         var left = new TreeSet<>(master.get(NAMES).out().lines().toList());
@@ -94,11 +99,6 @@ record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List
             }
         }
         return Optional.empty();
-    }
-
-    /** The operations that render a chart on a master; none if that is done. */
-    static List<Op> needed(Chart chart, Mode mode, Seen master, Fleet fleet) {
-        return of(chart, mode, fleet).isPresent() ? List.of() : ops(chart, mode.word(), master, fleet);
     }
 
     static List<Op> ops(Chart chart, String mode, Seen master, Fleet fleet) {

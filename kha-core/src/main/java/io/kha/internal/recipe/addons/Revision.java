@@ -10,6 +10,7 @@ import io.kha.Secret;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.ObjectConditions;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.ParseCache;
@@ -101,11 +102,7 @@ final class Revision {
 
     /** The last revision of a chart's release, whoever has installed it. Asks the API again, so only for a release that is not kha's. */
     static Optional<Revision> foreign(Chart chart, Fleet fleet) {
-        return last(in(
-                        fleet,
-                        new Read.Api("/api/v1/namespaces/" + chart.namespace()
-                                + "/secrets?labelSelector=owner%3Dhelm,name%3D" + chart.name()
-                                + ",status!%3Dsuperseded")))
+        return last(chart.namespace(), chart.name(), "status!%3Dsuperseded", fleet)
                 .filter(revision -> !revision.is("uninstalled"));
     }
 
@@ -114,20 +111,21 @@ final class Revision {
         if (!secret.at("/metadata/labels").has(FoundAddons.OURS)) {
             return Optional.of(this);
         }
-        var foreign = new Read.Api("/api/v1/namespaces/" + namespace() + "/secrets?labelSelector=owner%3Dhelm,name%3D"
-                + name() + ",!" + FoundAddons.OURS);
-        return number() == 1 ? Optional.empty() : last(in(fleet, foreign));
+        return number() == 1 ? Optional.empty() : last(namespace(), name(), "!" + FoundAddons.OURS, fleet);
     }
 
     /** The revision before this one. Asks the API again, because {@link #ALL} has none that is superseded. */
     Optional<Revision> previous(Fleet fleet) {
-        var list = new Read.Api("/api/v1/namespaces/" + namespace() + "/secrets?labelSelector=owner%3Dhelm,name%3D"
-                + name() + ",version%3D" + (number() - 1));
-        return number() == 1 ? Optional.empty() : last(in(fleet, list));
+        return number() == 1 ? Optional.empty() : last(namespace(), name(), "version%3D" + (number() - 1), fleet);
     }
 
     Stream<ObjectName> objectsBeforeKha(Fleet fleet) {
         return beforeKha(fleet).stream().flatMap(Revision::objects);
+    }
+
+    private static Optional<Revision> last(String namespace, String name, String label, Fleet fleet) {
+        var list = "/api/v1/namespaces/" + namespace + "/secrets?labelSelector=owner%3Dhelm,name%3D" + name;
+        return last(in(fleet, new Read.Api(list + "," + label)));
     }
 
     static Optional<Revision> last(List<Revision> revisions) {
@@ -189,8 +187,7 @@ final class Revision {
     Op asBase(String manifest, Fleet fleet) {
         var changed = unpacked().put("manifest", manifest);
         changed.withObject("/info").put("status", "failed");
-        var patch = JSON.createObjectNode();
-        patch.putObject("data").put("release", packed(changed));
+        var patch = storing(changed);
         patch.withObject("/metadata/annotations").put(BASE, "true");
         var labels = patch.withObject("/metadata/labels").put("status", "deployed");
         if (number() == 1 && !is("uninstalling")) {
@@ -332,8 +329,7 @@ final class Revision {
             return Optional.empty();
         }
         var changed = unpacked().put("manifest", String.join("---", spared));
-        var patch = JSON.createObjectNode();
-        patch.putObject("data").put("release", packed(changed));
+        var patch = storing(changed);
         return Optional.of(sparing(Content.of(Secret.of(patch.toString())), fleet));
     }
 
@@ -363,11 +359,7 @@ final class Revision {
                             .map(object -> ObjectName.of(object, namespace()))
                             .anyMatch(stays)
                     && !Helm.keeps(document)) {
-                var metadata = document.withObject("/metadata");
-                var annotations = metadata.get("annotations") instanceof ObjectNode given
-                        ? given
-                        : metadata.putObject("annotations");
-                annotations.put("helm.sh/resource-policy", "keep");
+                new Doc(document).edit("metadata", "annotations").put("helm.sh/resource-policy", "keep");
                 return "\n" + ChartValues.json(document) + "\n";
             }
         }
@@ -401,13 +393,15 @@ final class Revision {
         }
     }
 
-    private static String packed(JsonNode release) {
+    /** The patch that puts a record into its Secret. */
+    private static ObjectNode storing(JsonNode release) {
         var packed = new ByteArrayOutputStream();
         try (var out = new GZIPOutputStream(packed)) {
             JSON.writeValue(out, release);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Base64.getEncoder().encodeToString(Base64.getEncoder().encode(packed.toByteArray()));
+        var text = Base64.getEncoder().encodeToString(Base64.getEncoder().encode(packed.toByteArray()));
+        return JSON.valueToTree(Map.of("data", Map.of("release", text)));
     }
 }

@@ -6,22 +6,19 @@ import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.addons.Releases;
-import io.kha.internal.util.YamlTrees;
+import io.kha.internal.util.LazySchemas;
 import io.kha.step.Fleet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The DaemonSets, Deployments and ConfigMaps that a definition gives for the pods' network. */
 final class NetworkObjects {
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Pattern SEPARATOR = Pattern.compile("(?m)^---");
-    private static final Pattern DEFINITION = Pattern.compile("(?m)^kind: CustomResourceDefinition");
-
+    
     private NetworkObjects() {}
 
     /**
@@ -62,11 +59,7 @@ final class NetworkObjects {
     }
 
     private static Stream<JsonNode> parsed(String manifest) {
-        return SEPARATOR
-                .splitAsStream(manifest)
-                .filter(text -> !DEFINITION.matcher(text).find()) // megabytes that need no parsing
-                .flatMap(text -> YamlTrees.ifReadable(text).stream())
-                .flatMap(ObjectName::unlisted);
+        return LazySchemas.yaml(manifest).stream().flatMap(ObjectName::unlisted);
     }
 
     private static List<Item> in(

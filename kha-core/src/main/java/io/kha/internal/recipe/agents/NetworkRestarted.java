@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -92,10 +91,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
             if (hasOlderPods(workload, pods, time)) {
                 reasons.add(words(item) + " has pods from before its settings changed");
                 var stamp = Map.of("annotations", Map.of(STAMP, time.toString()));
-                if (!workload.at("/spec/template/metadata/annotations")
-                        .path(STAMP)
-                        .asText()
-                        .equals(time.toString())) {
+                if (!new Doc(workload).at("spec", "template").annotation(STAMP).equals(time.toString())) {
                     ops.add(restart(
                             item, paths, ApiLists.json(Map.of("spec", Map.of("template", Map.of("metadata", stamp))))));
                     ops.addAll(await(item, now));
@@ -119,8 +115,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
     /** Whether Helm may still have to run for an object's chart, which can also bring a ConfigMap that it did not have. */
     private static boolean isDue(Item item, Fleet fleet) {
         return item.chart()
-                .flatMap(
-                        chart -> Known.asked(() -> Releases.isDue(chart, fleet)).or(() -> Optional.of(true)))
+                .map(chart -> Known.asked(() -> Releases.isDue(chart, fleet)).orElse(true))
                 .orElse(false);
     }
 

@@ -31,7 +31,7 @@ public record ControllerRoll(Api api, Workload controller, Function<String, KhaE
 
     /** The image before the last update. */
     public String before() {
-        var image = now().text("metadata", "annotations", BEFORE);
+        var image = now().annotation(BEFORE);
         if (image.isEmpty()) {
             throw new KhaException(controller + " has had no rolling update: roll to the image that you want");
         }
@@ -41,7 +41,7 @@ public record ControllerRoll(Api api, Workload controller, Function<String, KhaE
     /** Replaces all pods, and returns the notes on this update. */
     public List<String> to(String image) {
         var now = now();
-        var noted = now.text("metadata", "annotations", REPLICAS);
+        var noted = now.annotation(REPLICAS);
         var interrupted = noted.matches("\\d{1,9}");
         long replicas = interrupted ? Long.parseLong(noted) : now.number("spec", "replicas");
         var had = Rolled.image(image, now);
@@ -55,7 +55,7 @@ public record ControllerRoll(Api api, Workload controller, Function<String, KhaE
                 Map.of("annotations", Map.of(UPDATE, update)),
                 "spec",
                 rolled.patch().at("spec", "template", "spec").node());
-        var before = interrupted || had.equals(image) ? now.text("metadata", "annotations", BEFORE) : had;
+        var before = interrupted || had.equals(image) ? now.annotation(BEFORE) : had;
         patch(
                 Map.of(REPLICAS, String.valueOf(replicas), BEFORE, before),
                 Map.of("replicas", replicas + 1, "template", template));
@@ -69,7 +69,7 @@ public record ControllerRoll(Api api, Workload controller, Function<String, KhaE
         while (true) {
             var pods = pods();
             var old = pods.stream()
-                    .filter(pod -> !pod.text("metadata", "annotations", UPDATE).equals(update))
+                    .filter(pod -> !pod.annotation(UPDATE).equals(update))
                     .min(Comparator.comparing(Pods::ready));
             var whole = pods.stream().filter(Pods::ready).count() >= count;
             if (old.isPresent() && (whole || !Pods.ready(old.get()))) {

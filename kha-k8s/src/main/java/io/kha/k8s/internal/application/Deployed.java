@@ -30,7 +30,7 @@ public record Deployed(List<Workload> workloads, List<String> notes, List<Doc> o
         for (var object : objects) {
             var resource = api.resource(kinds, object);
             var complete = object;
-            if (Workload.ROLLING.contains(object.text("kind"))) {
+            if (Workload.ROLLING.contains(object.kind())) {
                 var changed = ZeroDowntime.of(object, version);
                 complete = changed.deployment();
                 notes.addAll(changed.notes());
@@ -48,9 +48,9 @@ public record Deployed(List<Workload> workloads, List<String> notes, List<Doc> o
         var notes = new ArrayList<String>();
         for (var object : objects) {
             var selector = object.at("spec", "selector").texts();
-            var namespace = object.text("metadata", "namespace");
+            var namespace = object.namespace();
             var pods = Kinds.pods(namespace.isEmpty() ? "default" : namespace, selector);
-            if (object.text("kind").equals("Service")
+            if (object.kind().equals("Service")
                     && !selector.isEmpty()
                     && api.list(pods).isEmpty()) {
                 notes.add("the Service " + object.name() + " has no pods: none has the labels " + selector);

@@ -36,7 +36,7 @@ public final class Revisions {
     }
 
     private static long revision(Doc object) {
-        var revision = object.text("metadata", "annotations", REVISION);
+        var revision = object.annotation(REVISION);
         return revision.isEmpty() ? 0 : Long.parseLong(revision);
     }
 }

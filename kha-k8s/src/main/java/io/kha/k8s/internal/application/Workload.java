@@ -25,8 +25,8 @@ public record Workload(String kind, String namespace, String name, String path) 
 
     /** Empty for an object that has no pods to wait for. */
     static Optional<Workload> of(Doc object, String path) {
-        var kind = object.text("kind");
-        var namespace = object.text("metadata", "namespace");
+        var kind = object.kind();
+        var namespace = object.namespace();
         return KINDS.contains(kind)
                 ? Optional.of(new Workload(kind, namespace.isEmpty() ? "default" : namespace, object.name(), path))
                 : Optional.empty();
@@ -49,7 +49,7 @@ public record Workload(String kind, String namespace, String name, String path) 
 
     public static Map<String, String> labels(Doc now) {
         var selector = now.at("spec", "selector");
-        return (now.text("kind").equals(CONTROLLER) ? selector : selector.at("matchLabels")).texts();
+        return (now.kind().equals(CONTROLLER) ? selector : selector.at("matchLabels")).texts();
     }
 
     @Override

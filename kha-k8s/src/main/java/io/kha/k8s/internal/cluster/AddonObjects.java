@@ -43,7 +43,7 @@ final class AddonObjects {
      */
     record Item(Doc object, Desired assumed, boolean foreign) {
         String kind() {
-            return object.text("kind");
+            return object.kind();
         }
 
         String apiVersion() {
@@ -81,7 +81,7 @@ final class AddonObjects {
 
     private final Map<String, List<Item>> items = new LinkedHashMap<>();
     private final Map<String, Decision> refusals = new HashMap<>();
-    private final List<Desired> others = new ArrayList<>();
+    private final List<Installed> others = new ArrayList<>();
 
     private AddonObjects(Cluster cluster) {
         var parsed = new LinkedHashMap<String, List<Doc>>();
@@ -100,7 +100,7 @@ final class AddonObjects {
                         Map.entry("kha's own manifest", cluster.binaries().isPresent() ? Addons.manifest(cluster) : ""))
                 .filter(manifest -> !manifest.getValue().isEmpty())
                 .forEach(manifest -> Desired.of(manifest.getValue()).forEach(desired -> {
-                    others.add(desired);
+                    others.add(new Installed(manifest.getKey(), desired.object().kind(), desired.path()));
                     own.add(Doc.parse(desired.body()));
                     owners.put(Kinds.identity(desired.path()), Map.entry(manifest.getKey(), desired));
                 }));
@@ -138,7 +138,7 @@ final class AddonObjects {
     private List<Doc> namespace(String name, List<Doc> all) {
         var object = all.stream()
                 .filter(each ->
-                        each.text("kind").equals("Namespace") && each.name().equals(name))
+                        each.kind().equals("Namespace") && each.name().equals(name))
                 .findFirst()
                 .orElseGet(() -> Doc.parse(
                         "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"" + name + "\"}}"));
@@ -150,7 +150,7 @@ final class AddonObjects {
 
     /** For its path. Its body stays as it is written, because the kind may turn out to belong to no namespace. */
     private static Doc placed(Doc object, String namespace) {
-        if (namespace.equals("default") || !object.text("metadata", "namespace").isEmpty()) {
+        if (namespace.equals("default") || !object.namespace().isEmpty()) {
             return object;
         }
         var copy = object.copy();
@@ -177,7 +177,7 @@ final class AddonObjects {
             var known = kinds.known(object);
             var placed = placed(object, namespace);
             var resource =
-                    known.orElseGet(() -> Kinds.assumed(object.text("kind").startsWith("Cluster") ? object : placed));
+                    known.orElseGet(() -> Kinds.assumed(object.kind().startsWith("Cluster") ? object : placed));
             var digested = Desired.digested(object, kinds, resource);
             var desired = placed.equals(object) ? digested : digested.at(placed, resource);
             var identity = Kinds.identity(desired.path());
@@ -219,7 +219,7 @@ final class AddonObjects {
     }
 
     /** The objects of the pods' network, of the cloud's controller, and kha's own. */
-    List<Desired> others() {
+    List<Installed> others() {
         return Collections.unmodifiableList(others);
     }
 

@@ -92,8 +92,8 @@ final class FoundObjects {
     }
 
     private static List<Doc> revisions(Doc object, String labels, Seen api) {
-        var name = object.text("metadata", "annotations", "meta.helm.sh/release-name");
-        var namespace = object.text("metadata", "annotations", "meta.helm.sh/release-namespace");
+        var name = object.annotation("meta.helm.sh/release-name");
+        var namespace = object.annotation("meta.helm.sh/release-namespace");
         var list = "/api/v1/namespaces/" + namespace + "/secrets?labelSelector=owner%3Dhelm,name%3D" + name + ",";
         return (name + "/" + namespace).matches("[a-z0-9.-]+/[a-z0-9-]+") ? Doc.list(api, list + labels) : List.of();
     }
@@ -147,7 +147,7 @@ final class FoundObjects {
                 "give " + name + " its earlier values",
                 path,
                 MANAGER,
-                there.text("kind").equals("Secret") ? ManifestChanges.hidden(body, fleet) : Content.of(body)));
+                there.kind().equals("Secret") ? ManifestChanges.hidden(body, fleet) : Content.of(body)));
     }
 
     /** An apply without fields takes away all that only kha has set. */

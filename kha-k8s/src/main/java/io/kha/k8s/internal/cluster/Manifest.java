@@ -11,6 +11,7 @@ import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.k8s.internal.objects.ChangedFields;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.NodeAddresses;
 import io.kha.step.Decision;
@@ -19,13 +20,14 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
-import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The objects of a manifest are in the cluster: each one that is missing, or was made from another manifest, is applied. Server-side
@@ -34,10 +36,9 @@ import org.jspecify.annotations.Nullable;
 final class Manifest extends ApiStep implements Destructive {
     private final StepId step;
     private final Function<Cluster, String> manifest;
-    private volatile @Nullable ReadText read; // a manifest of several MB is asked for many times in a run
-
-    /** The reference is weak because a recipe outlives the call, and a definition has secrets. */
-    private record ReadText(WeakReference<Cluster> cluster, String text, List<Desired> objects) {}
+    
+    /** A manifest of several MB is asked for many times in a run. Weak, because a recipe outlives the call and a definition has secrets. */
+    private final Map<Cluster, List<Desired>> read = Collections.synchronizedMap(new WeakHashMap<>());
 
     Manifest(StepId id, String title, Function<Cluster, String> manifest) {
         super(id, title);
@@ -81,7 +82,7 @@ final class Manifest extends ApiStep implements Destructive {
         var fields = desired(cluster).stream()
                 .filter(desired -> step == StepId.BINARIES_ADDONS)
                 .flatMap(desired -> Doc.object(seen, desired.path()).filter(there -> !desired.is(there)).stream()
-                        .flatMap(desired::overwrites))
+                        .flatMap(there -> ChangedFields.names(Doc.parse(desired.body()), there)))
                 .distinct()
                 .toList();
         return fields.isEmpty() ? "" : "; this overwrites " + String.join(", ", fields);
@@ -137,13 +138,6 @@ final class Manifest extends ApiStep implements Destructive {
     }
 
     private List<Desired> desired(Cluster cluster) {
-        var last = read;
-        if (last == null || !last.cluster().refersTo(cluster)) {
-            var text = manifest.apply(cluster);
-            var objects = last != null && last.text().equals(text) ? last.objects() : Desired.of(text);
-            last = new ReadText(new WeakReference<>(cluster), text, objects);
-            read = last;
-        }
-        return last.objects();
+        return read.computeIfAbsent(cluster, manifest.andThen(Desired::of));
     }
 }

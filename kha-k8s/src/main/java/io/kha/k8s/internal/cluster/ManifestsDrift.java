@@ -104,7 +104,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
     public List<Loss> losses(Seen seen, Fleet fleet) {
         var losses = new ArrayList<Loss>();
         ObjectChanges.byHand(changes(fleet), now(fleet)).forEach((each, fields) -> {
-            losses.add(ObjectChanges.loss(each.lossName(), fields, id(), ""));
+            losses.add(ObjectChanges.loss(each.object(), fields, id(), ""));
             var there = Doc.object(seen, each.path()).orElseThrow();
             losses.addAll(ObjectUpdate.scaledAway(Doc.parse(each.body()), there, seen, id()));
         });

@@ -10,8 +10,8 @@ import io.kha.internal.objects.Deletion;
 import io.kha.internal.objects.Deletion.Turn;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Installed;
-import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.ManagedFields;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
@@ -67,7 +67,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             Map<Installed, Doc> returned,
             List<Installed> forgotten,
             Collection<Installed> left,
-            List<String> staying) {}
+            List<Installed> staying) {}
 
     ManifestsRemoved(AddonObjects.Cache cache) {
         this(cache, List.of());
@@ -96,14 +96,9 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         Doc.ask(seen, cache.of(cluster).discovery());
         var wanted = cache.of(cluster).wanted(seen);
         var kept = cluster.addons().kept();
-        var staying = Stream.concat(
-                        Stream.concat(
-                                        wanted.values().stream(),
-                                        noted.values().stream().filter(each -> kept.contains(each.addon())))
-                                .map(Installed::path),
-                        cache.of(cluster).others().stream().map(other -> other.path()))
-                .toList();
-        var identities = staying.stream().map(Kinds::identity).collect(Collectors.toSet());
+        var ofKept = noted.values().stream().filter(each -> kept.contains(each.addon()));
+        var staying = Lists.concat(wanted.values(), ofKept.toList(), cache.of(cluster).others());
+        var identities = staying.stream().map(Installed::identity).collect(Collectors.toSet());
         var left = new LinkedHashMap<>(noted);
         left.putAll(wanted);
         var dropped = noted.values().stream()
@@ -165,8 +160,12 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         deleted.putAll(removal.deleted());
         charts.forEach(step -> step.first(fleet).forEach((path, live) ->
                 deleted.put(new Installed("charts", live.path("kind").asText(), path), new Doc(live))));
-        for (var each : removal.deleted().keySet()) {
-            if (isNeeded(each, removal.staying(), cluster)) {
+        var staying = new ArrayList<ObjectName>();
+        removal.staying().forEach(each -> staying.add(each.object()));
+        Lists.only(Chart.class, AllAddons.of(cluster)).forEach(chart -> staying.add(ObjectName.release(chart)));
+        for (var entry : removal.deleted().entrySet()) {
+            var each = entry.getKey();
+            if (each.holdsData() && staying.stream().anyMatch(Deletion.holds(entry.getValue().node()))) {
                 return Decision.refused(
                         "addons.purge",
                         each + " of the add-on " + each.addon()
@@ -212,16 +211,6 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 : Doc.list(seen, each.path() + "/secrets?labelSelector=io.kha/chart,owner%3Dhelm").stream()
                         .map(record -> record.text("metadata", "labels", "name"))
                         .findFirst();
-    }
-
-    private static boolean isNeeded(Installed each, List<String> staying, Cluster cluster) {
-        if (each.kind().equals("Namespace")) {
-            var charts = Lists.only(Chart.class, AllAddons.of(cluster)).stream();
-            return Stream.concat(staying.stream().map(Kinds::namespace), charts.map(Chart::namespace))
-                    .anyMatch(each.object().name()::equals);
-        }
-        return each.kind().equals("CustomResourceDefinition")
-                && staying.stream().map(Kinds::definition).anyMatch(each.object().name()::equals);
     }
 
     /** Deletes the objects of a turn, and then waits for those that take their time. */
@@ -274,11 +263,9 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                     if (ManagedFields.dropped(Doc.NOTHING, there).stream()
                             .anyMatch(field -> !field.equals(ManagedFields.DIGEST)
                                     && !ManagedFields.at(copy, field).equals(ManagedFields.at(there, field)))) {
-                        losses.add(loss(
-                                Loss.OBJECT_DATA,
-                                each.object().toString(),
-                                "what the add-on " + each.addon()
-                                        + " has set goes back to what it was before kha took the object over"));
+                        var what = "what the add-on " + each.addon()
+                                + " has set goes back to what it was before kha took the object over";
+                        losses.add(each.object().loss(Loss.OBJECT_DATA, id(), what));
                         losses.addAll(ObjectUpdate.scaledAway(copy, there, seen, id()));
                     }
                 }));

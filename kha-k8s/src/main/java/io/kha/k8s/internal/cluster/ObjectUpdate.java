@@ -52,7 +52,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
     Optional<DryRun> dryRun() {
         return changes()
                         && ApiRelease.of(fleet.cluster()).hasServerSideApply()
-                        && !there.text("kind").equals("CustomResourceDefinition")
+                        && !there.kind().equals("CustomResourceDefinition")
                         && !there.has("metadata", "annotations", "meta.helm.sh/release-name")
                 ? Optional.of(ObjectOps.dryRun(desired.path(), desired.body()))
                 : Optional.empty();
@@ -61,8 +61,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
     /** A Job cannot be changed, so one that has ended is made anew. */
     boolean isReplaced() {
         return changes()
-                && desired.list().endsWith("/jobs")
-                && (there.is("Complete") || there.is("Failed"))
+                && there.isEndedJob()
                 && (desired.passing()
                         || dryRun().filter(run -> !run.immutable(now()).isEmpty())
                                 .isPresent());
@@ -96,7 +95,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
         if (isReplaced()) {
             fates.add("is deleted and runs again, because a Job cannot be changed");
         }
-        var applied = Doc.parse(there.text("metadata", "annotations", LAST_APPLIED));
+        var applied = Doc.parse(there.annotation(LAST_APPLIED));
         var staying = ManagedFields.of(there, ManagedFields::yields)
                 .filter(field -> !ObjectOps.isMarked(there) && !desired.isSecret())
                 .filter(field -> ManagedFields.at(applied, field).isScalar()
@@ -137,7 +136,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
                 .ifPresent(ops::add);
         if (desired.isSecret()
                 && !dropped.isEmpty()
-                && there.text("metadata", "annotations", LAST_APPLIED).length() > 2) {
+                && there.annotation(LAST_APPLIED).length() > 2) {
             var patch = Content.of("{\"metadata\":{\"annotations\":{\"" + LAST_APPLIED + "\":\"{}\"}}}");
             ops.add(ObjectOps.merge("empty kubectl's copy of " + desired.name(), desired.path(), patch));
         }
@@ -175,13 +174,13 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
         var keys = desired.isSecret() ? ChangedFields.lostKeys(wanted(), there) : List.<String>of();
         if (!keys.isEmpty()) {
             var what = "the manifest " + String.join(", and ", keys);
-            return List.of(Loss.of(Loss.OBJECT_DATA, Fleet.API.name(), desired.lossName(), step, what));
+            return List.of(desired.object().loss(Loss.OBJECT_DATA, step, what));
         }
         if (isReplaced()) {
             var what = "the Job was not kha's; it has ended, and is deleted and made anew";
             return ObjectOps.isMarked(there)
                     ? List.of()
-                    : List.of(Loss.of(Loss.OBJECT, Fleet.API.name(), desired.lossName(), step, what));
+                    : List.of(desired.object().loss(Loss.OBJECT, step, what));
         }
         var losses = new ArrayList<>(scaledAway(wanted(), there, api, step));
         crd().ifPresent(it -> losses.addAll(it.losses("the manifest", step)));
@@ -189,7 +188,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
                 ? desired.changes(there).overwrittenByMarks(FieldsNoted.removed(desired, there, now()), now())
                 : List.<String>of();
         if (!byHand.isEmpty()) {
-            losses.add(ObjectChanges.loss(desired.lossName(), byHand, step, ""));
+            losses.add(ObjectChanges.loss(desired.object(), byHand, step, ""));
         }
         return losses;
     }

@@ -78,19 +78,12 @@ final class Records {
         map.edit("metadata", "labels").put("io.kha/record", "true");
         map.edit("metadata").put("name", PREFIX + name);
         map.edit("data").put("lines", String.join("\n", lines) + "\n");
-        return write(what, name, Content.of(map.toString()), exists, cluster);
+        return ObjectOps.put(what, path(name), Content.of(map.toString()), ApiRelease.of(cluster), () -> exists);
     }
 
     /** The same for lines that only the apply will know. */
     static Op writeLater(String what, String name, boolean exists, Cluster cluster) {
-        return write(what, name, new Content.Later("a list of names"), exists, cluster);
-    }
-
-    private static Op write(String what, String name, Content body, boolean exists, Cluster cluster) {
-        if (ApiRelease.of(cluster).hasServerSideApply()) {
-            return ObjectOps.apply(what, path(name), body);
-        }
-        return exists ? ObjectOps.merge(what, path(name), body) : ObjectOps.create(what, CONFIG_MAPS, path(name), body);
+        return ObjectOps.put(what, path(name), new Content.Later("a list of names"), ApiRelease.of(cluster), () -> exists);
     }
 
     private static String path(String name) {

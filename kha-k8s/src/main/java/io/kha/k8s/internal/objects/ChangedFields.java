@@ -24,7 +24,7 @@ public final class ChangedFields {
 
     /** The fields with their old and new values; empty if none differs. Of a Secret it names nothing, because even its keys may tell. */
     public static String of(Doc wanted, Doc there) {
-        if (wanted.text("kind").equals("Secret")) {
+        if (wanted.kind().equals("Secret")) {
             return "";
         }
         var all = differing("", wanted, there, value -> false)
@@ -35,13 +35,20 @@ public final class ChangedFields {
                 + (all.size() > MOST ? " and " + (all.size() - MOST) + " more fields" : "");
     }
 
+    /** The last part of the name of each field that differs in an object's spec or data. */
+    public static Stream<String> names(Doc wanted, Doc there) {
+        return Stream.of("spec", "data")
+                .flatMap(part -> differing(part, wanted.at(part), there.at(part), value -> false))
+                .map(field -> field.replaceFirst(" \\(.*", "").replaceAll(".*\\.|\\[\\d+]", ""));
+    }
+
     /**
      * What happens to the fields that an object leaves out, in a phrase for each fate. Of a Secret's keys it tells the number.
      *
      * @param copy what the object had before kha came
      */
     public static List<String> removed(Doc wanted, Doc there, Doc copy) {
-        boolean secret = wanted.text("kind").equals("Secret");
+        boolean secret = wanted.kind().equals("Secret");
         var said = new ArrayList<>(secret ? lostKeys(wanted, there) : List.<String>of());
         ManagedFields.dropped(wanted, there).stream()
                 .filter(field -> !secret || !field.get(0).equals("f:data"))

@@ -5,6 +5,7 @@ import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.objects.ObjectName;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.transport.Content;
@@ -14,8 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * An object as a manifest wants it. What kha has applied carries the manifest's digest as an annotation; it is applied again when the
@@ -56,7 +55,7 @@ public record Desired(String name, String list, String path, String digest, Stri
     /** An object without the nulls that mean nothing, such as {@code creationTimestamp: null}. They are no reason to apply it again. */
     private static Doc compared(Doc object, Kinds kinds) {
         var custom =
-                kinds.defined(object.text("apiVersion"), object.text("kind")).isPresent();
+                kinds.defined(object.text("apiVersion"), object.kind()).isPresent();
         var copy = object.copy();
         copy.edit().properties().removeIf(field -> field.getValue().isNull());
         copy.texts().keySet().stream()
@@ -113,46 +112,19 @@ public record Desired(String name, String list, String path, String digest, Stri
 
     /** The digest of the manifest that an object was made from. */
     public static String digestOf(Doc there) {
-        return there.text("metadata", "annotations", ObjectOps.DIGEST);
+        return there.annotation(ObjectOps.DIGEST);
     }
 
     public ObjectChanges changes(Doc there) {
         return new ObjectChanges(path, Doc.parse(body).node(), there.node());
     }
 
-    /** Its name among the things that a plan destroys. */
-    public String lossName() {
-        return Kinds.name(name.substring(0, name.indexOf(' ')), path).toString();
+    public ObjectName object() {
+        return Kinds.name(name.substring(0, name.indexOf(' ')), path);
     }
 
-    /** The names of the fields of its spec or data that have another value in the object that is there. */
-    public Stream<String> overwrites(Doc there) {
-        var own = Doc.parse(body);
-        return Stream.of("spec", "data").flatMap(part -> differing(part, own.at(part), there.at(part)));
-    }
-
-    private static Stream<String> differing(String name, Doc own, Doc there) {
-        if (own.node().isObject()) {
-            return own.texts().keySet().stream().flatMap(key -> differing(key, own.at(key), there.at(key)));
-        }
-        if (own.node().isArray() && own.items().size() <= there.items().size()) {
-            return IntStream.range(0, own.items().size())
-                    .boxed()
-                    .flatMap(i ->
-                            differing(name, own.items().get(i), there.items().get(i)));
-        }
-        return own.equals(there) || !own.has() ? Stream.empty() : Stream.of(name);
-    }
-
-    /** Makes it so: by server-side apply if the API has that, else by a merge or by creating it. */
     public Op op(ApiRelease release, BooleanSupplier exists) {
-        var sent = Content.of(body);
-        if (release.hasServerSideApply()) {
-            return ObjectOps.apply("apply " + name, path, sent);
-        }
-        return exists.getAsBoolean()
-                ? ObjectOps.merge("apply " + name, path, sent)
-                : ObjectOps.create("apply " + name, list, path, sent);
+        return ObjectOps.put("apply " + name, path, Content.of(body), release, exists);
     }
 
     /** The operations on the objects of a manifest. After CRDs follows a wait until the API knows their kinds. */

@@ -37,7 +37,7 @@ public final class ManifestText {
     }
 
     private static int turn(Doc object) {
-        var kind = object.text("kind");
+        var kind = object.kind();
         return switch (kind) {
             case "Namespace" -> 0;
             case "CustomResourceDefinition" -> 1;

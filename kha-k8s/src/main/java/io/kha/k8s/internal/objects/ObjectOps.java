@@ -4,11 +4,13 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
 import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.ObjectName;
+import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** Requests that change one object. */
 public final class ObjectOps {
@@ -61,6 +63,15 @@ public final class ObjectOps {
     public static Op.Api apply(String what, String path, String manager, Content body) {
         var to = path + "?fieldManager=" + manager + "&force=true";
         return op(what, "PATCH", to, path, "application/apply-patch+yaml", body);
+    }
+
+    /** An apply if the API has that; otherwise a merge, or the object's creation. */
+    public static Op.Api put(String what, String path, Content body, ApiRelease release, BooleanSupplier exists) {
+        if (release.hasServerSideApply()) {
+            return apply(what, path, body);
+        }
+        var list = path.substring(0, path.lastIndexOf('/'));
+        return exists.getAsBoolean() ? merge(what, path, body) : create(what, list, path, body);
     }
 
     /** An apply that the API checks, and does not store. */

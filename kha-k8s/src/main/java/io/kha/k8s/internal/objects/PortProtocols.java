@@ -26,7 +26,7 @@ final class PortProtocols {
         if (!Kinds.isOwn(object.text("apiVersion"))) {
             return Stream.empty();
         }
-        if (object.text("kind").equals("Service")) {
+        if (object.kind().equals("Service")) {
             return object.at("spec", "ports").items().stream();
         }
         var pod = object.kind().equals("PodTemplate") ? object.at("template") : object.pod(object.kind());
