@@ -99,7 +99,7 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
     private List<String> unnamed(Fleet fleet) {
         var losses = lost(PlannedFleet.advisory(fleet));
         var named = named(losses, fleet).stream().map(it -> it.kind() + it.name()).collect(Collectors.toSet());
-        return losses.stream().filter(it -> !named.contains(it.kind() + it.name())).map(Loss::name).toList();
+        return losses.stream().filter(it -> !named.contains(it.kind() + it.name())).map(it -> it.name() + (it.kind().equals(Loss.OBJECT_DATA) ? " (only values)" : "")).toList();
     }
 
     private Optional<Decision> stop(List<String> unnamed) {
