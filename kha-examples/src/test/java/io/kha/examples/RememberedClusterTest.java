@@ -26,7 +26,7 @@ class RememberedClusterTest extends OnTheLab {
               helm: HELM
               install:
                 - {name: basics, manifests: STORE/manifests}
-                - {name: store, chart: STORE/chart, namespace: store, values: VALUES}
+                - {name: store, chart: STORE/chart, namespace: store, values: {colour: blue}}
             """;
 
     /** Everything that a restart or a deletion would change. */
@@ -44,12 +44,10 @@ class RememberedClusterTest extends OnTheLab {
     @Test
     void itsNextApplyChangesNothingThatRuns_andItsDefinitionComesBack() throws Exception {
         var definition = file("cluster.yaml");
-        var values = Files.writeString(file("values.yaml"), "colour: blue\n"); // the history keeps no inline string
         Files.writeString(
                 definition,
                 Definition.toYaml(MistakesOnHostsTest.withBusybox(lab))
                         + MORE.replace("HELM", lab.get("KHA_LAB_HELM_4"))
-                                .replace("VALUES", values.toString())
                                 .replace("STORE", MistakesOnHostsTest.STORE.toString()));
         ReleasedClusterTest.released("Apply", definition.toString());
         Cluster defined = Definition.read(definition);

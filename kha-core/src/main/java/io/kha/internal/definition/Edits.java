@@ -51,8 +51,10 @@ public final class Edits {
         edits.fields(new Place("", ""), tree(before), wanted);
         var addons = entries(wanted.path("addons").path("install"));
         after.contents().forEach((setting, digest) -> {
-            if (!before.contents().getOrDefault(setting, digest).equals(digest)) {
-                edits.content(setting, addons);
+            if (!setting.endsWith(NormalForm.HIDDEN) && !before.contents().getOrDefault(setting, digest).equals(digest)) {
+                var was = before.contents().get(setting + NormalForm.HIDDEN);
+                var is = after.contents().get(setting + NormalForm.HIDDEN);
+                edits.content(setting, addons, is == null || is.equals(was) ? "" : was == null ? "may change" : "change");
             }
         });
         return edits.found;
@@ -64,7 +66,7 @@ public final class Edits {
     }
 
     /** A file or a secret value has changed, unless the definition itself shows that. */
-    private void content(String setting, Map<String, JsonNode> addons) {
+    private void content(String setting, Map<String, JsonNode> addons, String hidden) {
         var name = setting.replaceFirst("^addons\\.", "");
         var own = name.replaceFirst("\\.values$", "");
         var network = wanted.path("network");
@@ -85,6 +87,8 @@ public final class Edits {
                 Pattern.quote(place.path()) + (name.endsWith(".values") ? "(\\..*)?" : "(\\.text|\\.manifests|\\.chart)?"));
         if (found.stream().noneMatch(edit -> shown.matcher(edit.subject()).matches())) {
             add(place, HIDDEN, HIDDEN, place.before("the content has changed"));
+        } else if (!hidden.isEmpty()) {
+            add(place, HIDDEN, HIDDEN, place.before("hidden values " + hidden + "; the diff names them"));
         }
     }
 
@@ -219,6 +223,6 @@ public final class Edits {
     }
 
     private void add(Place place, String before, String after, String text) {
-        found.add(Highlight.of(Highlight.EDIT, place.path(), before, after, List.of(), text));
+        found.add(Highlight.of(Highlight.EDIT, place.path(), before, after, List.of(), text.replace(NormalForm.WITHHELD, "(hidden)")));
     }
 }

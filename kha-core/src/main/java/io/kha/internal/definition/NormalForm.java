@@ -21,9 +21,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
  * A definition as a cluster's history has it. Equal definitions have equal forms, whatever their layout and logins, and wherever their folder is.
  *
  * @param yaml the settings that differ from their defaults. Paths and references are as the document had them, and {@link #WITHHELD}
- *     stands for each plain value that looks secret, and for each hidden value of a chart
+ *     stands for each plain value that looks secret, and for values of charts that may be in a Secret
  * @param contents digests of what the definition takes from files that are not secret: {@code addons.NAME} for a chart or manifests,
  *     {@code addons.NAME.values}, {@code system.files.PATH}, {@code kubeadm.files.PROGRAM.NAME}, {@code network.manifest}, {@code
  *     cloudProvider.controller}, {@code maintenance.job.PATH} for a gate, and other settings by their names.
@@ -42,25 +44,39 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     /** No definition with this text can be read, so it never becomes a password. */
     public static final String WITHHELD = "<not-recorded>";
 
+    /** After {@code addons.NAME.values}, the key of the digest of the hidden inline values alone. */
+    static final String HIDDEN = " (hidden)";
+
     private static final String JOB = "maintenance.job.";
     private static final VarHandle SOURCES = Draft.field("sources", Sources.class);
 
-    /** The form of a cluster whose charts are in this inventory. */
+    /** The form of a cluster whose charts are in this inventory, without their hidden values. */
     public static NormalForm of(Cluster cluster, Inventory inventory) {
+        return withValues(cluster, inventory).keeping(text -> false);
+    }
+
+    /** The same with all inline values that do not look secret. Store only what {@link #keeping} leaves of it. */
+    public static NormalForm withValues(Cluster cluster, Inventory inventory) {
         var sources = (Sources) SOURCES.get(cluster);
         var writer = new Writer(sources, contents(cluster, inventory, sources, false), new TreeMap<>(), true);
-        return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs).withoutValues();
+        return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs);
     }
 
-    /** Withholds the hidden values of charts. It works on the text, so that a form which an earlier release recorded becomes equal. */
-    public NormalForm withoutValues() {
+    /** Withholds the hidden values of charts, but for these texts. */
+    public NormalForm keeping(Predicate<String> plain) {
         var lacking = new TreeMap<>(needs);
-        return new NormalForm(ValuesCodec.withheldIn(yaml, lacking), contents, lacking);
+        return new NormalForm(ValuesCodec.withheldIn(yaml, plain, lacking), contents, lacking);
     }
 
-    /** The same for any definition as YAML. */
+    /** Any definition as YAML, without the hidden values of charts. */
     public static String withoutValues(String yaml) {
-        return ValuesCodec.withheldIn(yaml, new TreeMap<>());
+        return ValuesCodec.withheldIn(yaml, text -> false, new TreeMap<>());
+    }
+
+    /** Whether both are of one definition. Earlier releases recorded no {@link #HIDDEN} digests. */
+    public boolean matches(NormalForm other) {
+        return yaml.equals(other.yaml) && needs.equals(other.needs) && Stream.concat(contents.keySet().stream(), other.contents.keySet().stream())
+                .allMatch(key -> key.endsWith(HIDDEN) || Objects.equals(contents.get(key), other.contents.get(key)));
     }
 
     /**
@@ -103,8 +119,11 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
                     .filter(archive -> chart.path().isPresent())
                     .ifPresent(archive -> all.put("addons." + chart.name(), digest(archive)));
             if (!chart.values().isEmpty() || !chart.valuesSource().isEmpty()) {
-                Object values = masked ? ChartValues.masked(JSON.valueToTree(chart.values()), WITHHELD) : chart.values();
+                Object values = masked ? ChartValues.masked(JSON.valueToTree(chart.values()), WITHHELD, text -> false) : chart.values();
                 all.put("addons." + chart.name() + ".values", ofText.apply(ChartValues.json(values)));
+            }
+            if (!masked && ChartValues.hidesInline(chart)) {
+                all.put("addons." + chart.name() + ".values" + HIDDEN, ofText.apply(ChartValues.json(new TreeMap<>(ChartValues.hidden(chart)))));
             }
         }
         for (var manifests : AllAddons.manifests(cluster)) {

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the values of a chart: a mapping, one or more files, or the text of a file. Only a file or a text can have null. */
@@ -92,10 +93,10 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
     }
 
     /** A written definition without the hidden values of its charts. Adds their settings to the needs. */
-    static String withheldIn(String yaml, Map<String, String> needs) {
+    static String withheldIn(String yaml, Predicate<String> plain, Map<String, String> needs) {
         for (var document : yaml.contains("values:") ? YamlTrees.ifReadable(yaml) : List.<JsonNode>of()) {
             JsonNode before = document.deepCopy();
-            List.of("addons", "network", "cloudProvider").forEach(key -> withhold(key, document.path(key), needs));
+            List.of("addons", "network", "cloudProvider").forEach(key -> withhold(key, document.path(key), plain, needs));
             if (!document.equals(before)) {
                 return DocumentWriter.yaml(mapping(document));
             }
@@ -103,22 +104,22 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
         return yaml;
     }
 
-    private static void withhold(String where, JsonNode node, Map<String, String> needs) {
+    private static void withhold(String where, JsonNode node, Predicate<String> plain, Map<String, String> needs) {
         for (int i = 0; node.isArray() && i < node.size(); i++) {
-            withhold(where + "[" + i + "]", node.get(i), needs);
+            withhold(where + "[" + i + "]", node.get(i), plain, needs);
         }
         for (var field : node.properties()) {
             var place = Value.beneath(where, field.getKey());
             var value = field.getValue();
             if (!field.getKey().equals("values") || where.endsWith(".secretValue")) {
-                withhold(place, value, needs);
+                withhold(place, value, plain, needs);
             } else if (value.isObject() || value.asText().contains("\n")) {
                 var tree = YamlTrees.ifReadable(value.asText()).stream().findFirst().orElse(value);
-                var masked = ChartValues.masked(tree, NormalForm.WITHHELD);
+                var masked = ChartValues.masked(tree, NormalForm.WITHHELD, plain);
                 if (!masked.equals(tree)) {
                     field.setValue(tree.equals(value) ? masked : TextNode.valueOf(ChartValues.json(masked) + "\n"));
                     needs.keySet().removeIf(key -> key.startsWith(place + "."));
-                    needs.put(place, "the values that `helm get values` shows, in place of " + NormalForm.WITHHELD);
+                    needs.put(place, "a value for each " + NormalForm.WITHHELD + ", which may be in a Secret; `helm get values NAME -n NAMESPACE` shows today's, which may differ");
                 }
             }
         }

@@ -132,10 +132,10 @@ public final class Engine implements AutoCloseable {
         var survey = survey(plan.cluster(), facts, job);
         var origin = new Job.Origin(given, author);
         var recorder =
-                new Recorder(plan, job, connections, view(plan.cluster(), facts, Inventory.EMPTY), origin, reporter);
+                new Recorder(plan, job, connections, survey, view(plan.cluster(), facts, job.inventory()), origin, reporter);
         try {
             if (plan.isEmpty()) {
-                return recorder.alone(survey, facts);
+                return recorder.alone(facts);
             }
             return new Runner(
                             plan,

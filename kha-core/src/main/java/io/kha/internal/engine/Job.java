@@ -74,6 +74,9 @@ public interface Job {
     /** What is read of the masters for the cluster's history; empty if the job has nothing to do with it. */
     List<Read<?>> historyReads();
 
+    /** What a {@link Recording} wants of the API. It records less without an answer. */
+    List<Read<?>> recordingReads(Fleet fleet);
+
     /** Refuses a plan that another apply has overtaken. */
     Optional<Failure> overtaken(Plan plan, Fleet fleet);
 

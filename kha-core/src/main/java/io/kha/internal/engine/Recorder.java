@@ -28,16 +28,18 @@ final class Recorder {
     private final Plan plan;
     private final Job job;
     private final Connections connections;
+    private final Survey survey;
     private final Fleet fleet;
     private final Job.Origin origin;
     private final Consumer<Event> listener;
     private final Set<Host> told = new HashSet<>();
     private Optional<Job.Recording> recording = Optional.empty();
 
-    Recorder(Plan plan, Job job, Connections connections, Fleet fleet, Job.Origin origin, Consumer<Event> listener) {
+    Recorder(Plan plan, Job job, Connections connections, Survey survey, Fleet fleet, Job.Origin origin, Consumer<Event> listener) {
         this.plan = plan;
         this.job = job;
         this.connections = connections;
+        this.survey = survey;
         this.fleet = fleet;
         this.origin = origin;
         this.listener = listener;
@@ -56,7 +58,8 @@ final class Recorder {
     /** To be called when the masters are locked and read. */
     void begin(boolean changes) throws InterruptedException {
         recording = plan.updatesHistory() ? job.recording(fleet, changes, origin) : Optional.empty();
-        if (changes) {
+        if (changes && recording.isPresent()) {
+            survey.complete(job.recordingReads(fleet));
             recording.ifPresent(it -> it.writes(fleet, false).forEach((master, op) -> write(master, op, true)));
             connections.tasks().drain();
         }
@@ -64,6 +67,9 @@ final class Recorder {
 
     /** After a failure, only masters that the run has claimed since its beginning still lack the record. */
     void end(boolean applied) throws InterruptedException {
+        if (applied && recording.isPresent()) {
+            survey.complete(job.recordingReads(fleet));
+        }
         recording.ifPresent(it -> it.writes(fleet, applied).forEach((master, op) -> {
             if (applied || (!told.contains(master) && connections.leased(master) && !connections.lockLost(master))) {
                 write(master, op, applied);
@@ -73,7 +79,7 @@ final class Recorder {
     }
 
     /** Applies a plan without steps, for which only the masters are needed. */
-    Outcome alone(Survey survey, Facts facts) throws InterruptedException {
+    Outcome alone(Facts facts) throws InterruptedException {
         int before = connections.executions();
         var refusal = Leases.take(keepers(), plan.cluster(), connections, facts);
         if (refusal.isEmpty()) {

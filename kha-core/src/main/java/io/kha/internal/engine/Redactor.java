@@ -65,6 +65,10 @@ public final class Redactor {
     /** Helm and the API quote refused patches, which also have former and generated values. */
     private static final List<Pattern> DATA = List.of(Pattern.compile("\"(?:data|stringData)\\\\*\":\\{([^}]*+)"));
 
+    /** Without these values nobody can tell why a pod does not start. */
+    private static final Pattern POD_FIELD = Pattern.compile(
+            "\\b(tolerations\\[|(nodeSelector|affinity|resources\\.(limits|requests))\\.|(image(\\.(registry|repository|tag))?|storageClass(Name)?)$)");
+
     private static final Pattern SYSTEM_PATH = Pattern.compile("/(dev|etc|opt|proc|run|sys|usr|var)(/[\\w./-]*)?");
 
     /** Names that the definition gives away anyway. */
@@ -267,7 +271,9 @@ public final class Redactor {
             charts.forEach(chart -> all.names.addAll(List.of(chart.name(), chart.namespace())));
             all.names.addAll(names);
             charts.stream()
-                    .flatMap(ChartValues::hidden)
+                    .flatMap(chart -> ChartValues.hidden(chart).entrySet().stream())
+                    .filter(it -> it.getValue().length() > 3 && !POD_FIELD.matcher(it.getKey()).find())
+                    .map(Map.Entry::getValue)
                     .flatMap(text -> Stream.concat(Stream.of(text), SETTING.matcher(text).results().map(it -> it.group(1))))
                     .filter(text -> !all.isOrdinary(text) && !SYSTEM_PATH.matcher(text).matches())
                     .forEach(text -> {

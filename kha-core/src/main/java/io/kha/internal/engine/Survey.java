@@ -6,6 +6,7 @@ import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.internal.objects.DryRun;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.util.Lists;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -78,6 +79,15 @@ final class Survey {
         var hosts = new LinkedHashSet<>(cluster.masters());
         hosts.add(Fleet.API);
         read(hosts, host -> host.equals(Fleet.API) ? List.of() : List.of(ADMIN));
+    }
+
+    /** Asks the API for what is not known yet, unless it was out of reach. */
+    void complete(List<Read<?>> reads) throws InterruptedException {
+        if (!facts.isOutOfReach(Fleet.API) && !facts.asked(Fleet.API).containsAll(reads)) {
+            var unasked = cluster.masters().stream().filter(it -> facts.silence(it) == null && !facts.asked(it).contains(ADMIN));
+            read(new LinkedHashSet<>(unasked.toList()), master -> Lists.with(identity, ADMIN));
+            read(Map.of(Fleet.API, reads));
+        }
     }
 
     private Set<Read<?>> reads(Host host, Graph graph) {

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -114,21 +115,25 @@ public final class ChartValues {
         return value.isObject() ? value : scalar.apply(value);
     }
 
-    /** A copy with the mask in place of each value that may not be shown. */
-    public static JsonNode masked(JsonNode values, String mask) {
-        return replace(SecretRule.maskedTree(values), value -> isHidden(value) ? TextNode.valueOf(mask) : value);
+    /** A copy with the mask in place of each hidden value, but for the texts that are known to be plain and do not look secret. */
+    public static JsonNode masked(JsonNode values, String mask, Predicate<String> plain) {
+        var kept = plain.and(text -> !text.contains(SecretRule.MASK));
+        return replace(SecretRule.maskedTree(values), it -> isHidden(it) && !kept.test(it.asText()) ? TextNode.valueOf(mask) : it);
     }
 
     private static boolean isHidden(JsonNode value) {
         return (value.isTextual() || value.isNumber()) && value.asText().length() > (value.isNumber() ? DIGITS : 0);
     }
 
-    /** The texts of the user's plain values that are long enough to be recognized in a message. */
-    public static Stream<String> hidden(Chart chart) {
-        return scalars(JSON.valueToTree(chart.values())).values().stream()
-                .filter(ChartValues::isHidden)
-                .map(JsonNode::asText)
-                .filter(text -> text.length() > DIGITS);
+    /** The texts of the user's hidden values, by their paths. */
+    public static Map<String, String> hidden(Chart chart) {
+        return scalars(JSON.valueToTree(chart.values())).entrySet().stream()
+                .filter(it -> isHidden(it.getValue()))
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().asText()));
+    }
+
+    public static boolean hidesInline(Chart chart) {
+        return chart.valuesSource().isEmpty() && !hidden(chart).isEmpty();
     }
 
     /** The values that are no mappings, or empty ones, by the paths of their keys. */

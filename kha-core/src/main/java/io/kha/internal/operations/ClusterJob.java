@@ -237,6 +237,11 @@ public record ClusterJob(
     }
 
     @Override
+    public List<Read<?>> recordingReads(Fleet fleet) {
+        return InlineValues.reads(fleet);
+    }
+
+    @Override
     public List<Read<?>> historyReads() {
         return history().binds() ? History.READS : List.of();
     }

@@ -88,7 +88,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 .filter(later -> plan.format() > 2 || later.operation().equals(APPLY))
                 .filter(later -> later.ended() || later.number() > plan.revision() + 1)
                 .filter(later -> (later.ended() && plan.saved() && plan.format() > 2)
-                        || !later.form().equals(form))
+                        || !later.form().matches(form))
                 .findFirst()
                 .map(later -> Refusal.of(
                         History.keepers(fleet).get(0).name(),
@@ -122,7 +122,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         boolean hasRun = History.of(fleet).entries().stream()
                 .filter(run -> run.number() > plan.revision())
                 .anyMatch(run -> (isRunOf(plan, run) && (hasDigest || run.ended()))
-                        || (!run.ended() && run.form().equals(form)));
+                        || (!run.ended() && run.form().matches(form)));
         if (hasRun || (hasDigest && form.needs().isEmpty())) {
             return Optional.empty();
         }
@@ -155,7 +155,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
     /** The history has no secrets, so only a definition that needs nothing else is known to be the same. */
     private static boolean repeats(History.Entry later, History.Entry run) {
         return later.equals(run)
-                || (later.form().equals(run.form()) && run.needs().isEmpty());
+                || (later.form().matches(run.form()) && run.needs().isEmpty());
     }
 
     private static boolean isRunOf(Plan plan, History.Entry entry) {
@@ -195,7 +195,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 .orElseGet(() -> fleet.answering(fleet.cluster().masters()).stream()
                         .noneMatch(master -> Known.orElse(() -> Roles.isNode(fleet.seen(master)), true)));
         var operation = Restore.by(recipe).map(Restore::operation).orElse(builds ? BUILD : APPLY);
-        var form = form(fleet);
+        var form = NormalForm.withValues(fleet.cluster(), inventory);
         var build = Build.current();
         var entry = new History.Entry(
                 history.newest().map(History.Entry::number).orElse(0) + 1,
@@ -211,7 +211,12 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 form.needs(),
                 digest(origin.plan()),
                 absent.stream().sorted().toList());
-        return Optional.of((now, ended) -> writes(history.with(ended ? entry.withEnd() : entry), now));
+        return Optional.of((now, ended) -> {
+            var secret = InlineValues.inSecrets(now);
+            // A value may have moved into a Secret, and earlier releases did not look.
+            var earlier = history.entries().stream().map(it -> it.with(it.ended(), text -> !secret.getOrDefault(text, false)));
+            return writes(new History(earlier.toList()).with(entry.with(ended, text -> !secret.getOrDefault(text, true))), now);
+        });
     }
 
     private static Map<Host, Op.WriteFile> writes(History history, Fleet fleet) {
@@ -226,7 +231,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
     }
 
     private Optional<History.Entry> current(History history, Fleet fleet) {
-        return history.newest().filter(it -> it.ended() && it.form().equals(form(fleet)));
+        return history.newest().filter(it -> it.ended() && it.form().matches(form(fleet)));
     }
 
     /** Whether each master has this definition as the newest, from an apply that has ended. */

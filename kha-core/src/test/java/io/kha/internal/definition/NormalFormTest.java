@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,7 +76,23 @@ class NormalFormTest {
         var form = NormalForm.of(Definition.read(file), Inventory.EMPTY);
         var whole = DefinitionFiles.of(file).toYaml();
         assertEquals(whole, form.yaml().replace(NormalForm.WITHHELD, "Zq7vX2mK"));
-        assertEquals(form, new NormalForm(whole, form.contents(), Map.of()).withoutValues());
+        assertEquals(form, new NormalForm(whole, form.contents(), Map.of()).keeping(text -> false));
+    }
+
+    @Test
+    void aHiddenValueIsToldBesideAVisibleOne_alsoAfterAnEarlierRelease() {
+        Function<String, NormalForm> of = values -> NormalForm.of(Definition.parse(BASE + CHART + values + "}]}"), Inventory.EMPTY);
+        var form = of.apply("{pods: 1, to: a}");
+        var both = of.apply("{pods: 2, to: b}");
+        assertEquals(1, Edits.between(form, of.apply("{pods: 2, to: a}")).size());
+        assertTrue(Edits.between(form, both).toString().matches(".*pods 1 -> 2.*hidden values change.*"));
+
+        var digests = new TreeMap<>(form.contents());
+        assertTrue(digests.keySet().removeIf(key -> key.endsWith(NormalForm.HIDDEN)));
+        var released = new NormalForm(form.yaml(), digests, form.needs());
+        assertTrue(released.matches(form));
+        assertFalse(released.matches(of.apply("{pods: 1, to: b}")));
+        assertTrue(Edits.between(released, both).toString().contains("hidden values may change"));
     }
 
     @ParameterizedTest
@@ -95,7 +113,7 @@ class NormalFormTest {
         var form = NormalForm.of(Definition.parse(BASE + setting), Inventory.EMPTY);
         assertFalse(form.toString().contains("Zq7v"), form::toString);
         assertEquals(1, form.needs().size());
-        assertEquals(form, form.withoutValues());
+        assertEquals(form, form.keeping(text -> false));
         var refusal = assertThrows(InvalidClusterException.class, () -> Definition.parse(form.yaml()));
         assertTrue(refusal.getMessage().contains("looks secret"), refusal::getMessage);
     }

@@ -182,7 +182,7 @@ final class ChartState {
 
     private static Map<String, String> shown(JsonNode values) {
         var shown = new TreeMap<String, String>();
-        ChartValues.scalars(ChartValues.masked(values, "(hidden)"))
+        ChartValues.scalars(ChartValues.masked(values, "(hidden)", text -> false))
                 .forEach((key, value) -> shown.put(key, value.asText().isEmpty() ? value.toString() : value.asText()));
         return shown;
     }

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -93,11 +94,13 @@ public record History(List<Entry> entries) {
             return new Build(kha, commit, committed);
         }
 
+        /** For comparing, so without the hidden values of charts, of which entries have more or fewer. */
         public NormalForm form() {
-            return new NormalForm(definition, contents, needs).withoutValues();
+            return new NormalForm(definition, contents, needs).keeping(text -> false);
         }
 
-        public Entry withEnd() {
+        public Entry with(boolean end, Predicate<String> plainValues) {
+            var form = new NormalForm(definition, contents, needs).keeping(plainValues);
             return new Entry(
                     number,
                     began,
@@ -106,10 +109,10 @@ public record History(List<Entry> entries) {
                     commit,
                     committed,
                     operation,
-                    true,
-                    definition,
+                    end,
+                    form.yaml(),
                     contents,
-                    needs,
+                    form.needs(),
                     plan,
                     absent);
         }
