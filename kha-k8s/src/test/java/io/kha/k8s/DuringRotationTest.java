@@ -68,7 +68,7 @@ class DuringRotationTest {
 
     /** Takes a copy of hosts that have had the earlier stages. */
     private void rotateUpTo(Rotation next) {
-        var done = List.of(Rotation.values()).subList(0, next.ordinal());
+        var done = List.of(Rotation.values()).subList(0, List.of(Rotation.values()).indexOf(next));
         use(Fleets.builtOnce(
                 () -> {
                     done.forEach(stage -> apply(stage(stage)).orThrow());
@@ -86,7 +86,7 @@ class DuringRotationTest {
     }
 
     private void rotateFrom(Rotation next) {
-        List.of(Rotation.values()).subList(next.ordinal(), 3).forEach(stage -> apply(stage(stage))
+        List.of(Rotation.values()).subList(List.of(Rotation.values()).indexOf(next), 3).forEach(stage -> apply(stage(stage))
                 .orThrow());
     }
 
