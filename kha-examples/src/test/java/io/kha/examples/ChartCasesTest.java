@@ -146,23 +146,13 @@ class ChartCasesTest extends OnTheLab {
         assertEquals("", persistently("get", "secrets", "-A", "-l", "owner=helm", "-o", "name"));
     }
 
+    /** What such a plan costs is for {@code bin/bench addons}. */
     @Test
     @Order(6)
-    void largeCrdsAddLittleToAnEmptyPlan() {
-        var without = cpuOfPlans(List.of());
+    void largeCrdsGiveAnEmptyPlan() {
         applied(planned(List.of(chart("large"))));
-        var with = cpuOfPlans(List.of(chart("large")));
-        System.out.println("    CPU of three empty plans: " + with + ", and without the chart " + without);
-        assertTrue(with.compareTo(without.multipliedBy(5)) < 0);
+        assertTrue(planned(List.of(chart("large"))).isEmpty());
         applied(planned(List.of()));
-    }
-
-    private Duration cpuOfPlans(List<Chart> wanted) {
-        var before = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
-        for (int i = 0; i < 3; i++) {
-            assertTrue(planned(wanted).isEmpty());
-        }
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().minus(before);
     }
 
     private static void write(Path chart, String folder, String... files) throws IOException {
