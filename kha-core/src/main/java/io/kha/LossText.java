@@ -1,6 +1,8 @@
 package io.kha;
 
 import io.kha.internal.document.StepsText;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +19,7 @@ final class LossText {
     /** The number of things of each kind, for a plan's first line. */
     static String counted(List<Loss> losses) {
         var names = losses.stream()
+                .sorted(Comparator.comparing(it -> it.kind().equals(Loss.OBJECT_DATA))) // or "values in" seems to cover the rest
                 .collect(Collectors.groupingBy(
                         Loss::kind, LinkedHashMap::new, Collectors.mapping(Loss::name, Collectors.toSet())));
         return names.entrySet().stream()
@@ -47,7 +50,9 @@ final class LossText {
 
     /** Every thing by name. Things to which the same happens share a line. */
     static String listed(List<Loss> losses) {
+        var deleted = new HashSet<String>(); // two steps may delete the same object
         var places = losses.stream()
+                .filter(it -> !it.kind().equals(Loss.OBJECT) || deleted.add(it.name()))
                 .collect(Collectors.groupingBy(
                         Loss::what,
                         LinkedHashMap::new,

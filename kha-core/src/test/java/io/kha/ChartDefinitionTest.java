@@ -166,6 +166,11 @@ class ChartDefinitionTest {
                 ChartValues.of(given, full).toString());
         var file = Files.writeString(folder.resolve("password"), "swordfish");
         assertEquals(full, Definition.parse(Definition.toYaml(full, where -> Map.of("file", file.toString()))));
+        for (var path : List.of("a.0.c", "a[0]c")) {
+            var wrong = HELM.install(List.of(chart.secretValue(path, secret)));
+            var said = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(wrong))).toString();
+            assertTrue(said.contains("is not a path") && said.contains("users[0].key"), said);
+        }
         for (var path : List.of("a[2]", "a[0]", "a[0].b", "a.c", "b[0]", "a[-1]", "a[0", "a[0]c", "[0]", "a.[0].c")) {
             var wrong = HELM.install(List.of(chart.secretValue(path, secret)));
             assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(wrong)), path);

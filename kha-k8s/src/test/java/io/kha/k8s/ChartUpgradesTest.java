@@ -9,6 +9,9 @@ import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Manifests;
+import io.kha.Plan;
+import io.kha.Secret;
+import io.kha.testing.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +84,7 @@ class ChartUpgradesTest extends WithSnapshots {
         chart("web", "templates/web.yaml", DEPLOYMENT.replace("image: app", "image: swordfish"));
         var after = maps.values("end: new");
         var wanted = with(web, after.name("a"), after.name("b"));
-        says("did not name: default/ConfigMap/a-old, default/ConfigMap/b-old", kha.apply(kha.plan(wanted)));
+        says("did not name: default/ConfigMap/a-old (deleted, because the chart a no longer gives it); default/ConfigMap/b-old", kha.apply(kha.plan(wanted)));
         assertFalse(isUpgraded("web"));
 
         var plan = Converged.to(kha, wanted);
@@ -135,6 +138,48 @@ class ChartUpgradesTest extends WithSnapshots {
         assertTrue(has(WEB) && has(CRD) && !has(QUEUES + "/mail"));
         Converged.to(kha, wanted);
         assertTrue(has(QUEUES + "/mail"));
+    }
+
+    @Test
+    void aSavedPlanStillCoversItsLossesWhenTheRenderingIsGone() throws IOException {
+        var secret = "{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: {%s: x}}";
+        var file = "templates/secret.yaml";
+        apply(kha.plan(with(chart("a", file, secret.formatted("a", "old")), chart("b", file, secret.formatted("b", "old")))));
+        var wanted = with(chart("a", file, secret.formatted("a", "new")), chart("b", file, secret.formatted("c", "old")));
+        says("did not name", kha.apply(kha.plan(wanted)));
+        var plan = kha.plan(wanted);
+        says("destroys 1 object, values in 1 object", plan.summary());
+        fleet.failAt(point -> point.op() != null && point.op().describe().contains("upgrade of the release b"), Fault.exit(1, "killed"));
+        says("killed", kha.apply(plan));
+        host(0).delete("/run/kha/rendered/b.gz");
+        kha.apply(Plan.read(wanted, plan.toJson())).orThrow();
+        assertTrue(isUpgraded("b"));
+    }
+
+    @Test
+    void aSecretValueThatFallsBackToItsPlaceholderIsALoss() throws IOException {
+        var shop = chart("shop", "templates/web.yaml", DEPLOYMENT).values("to: [{key: ''}]");
+        var secret = Secret.of("swordfish");
+        apply(kha.plan(with(shop.secretValue("to[0].key", secret))));
+        for (var wrong : List.of(shop, shop.secretValue("to[0].kye", secret))) {
+            says("drops the secret value of to[0].key", kha.plan(with(wrong)).destroys());
+        }
+    }
+
+    @Test
+    void aPurgeSaysEachThingOnce_andVerifyNamesAMissingCrd() throws IOException {
+        var wanted = with(chart("kinds", "crds/queues.yaml", crd("first", "size")), Manifests.of("mail", QUEUE).namespace("kube-mail"));
+        apply(kha.plan(wanted));
+        var purge = kha.plan(cluster.with(c -> c.addons(Addons.of().helm(folder.resolve("helm")).purge("kinds", "mail", "gone"))));
+        for (var once : List.of("kube-mail/Queue/mail", "helm uninstall", "delete the record", "has left its PVCs")) {
+            assertEquals(1, purge.diff().lines().filter(line -> line.contains(once)).count(), purge.diff());
+        }
+        assertFalse(purge.diff().contains("Namespace/kube-mail"));
+
+        fleet.ask("DELETE", CRD, "", "");
+        var findings = kha.verify(wanted).findings();
+        says("kinds: CustomResourceDefinition/queues.example.org is missing", findings);
+        says("there is no CRD for Queue of example.org/v1", findings);
     }
 
     @Test

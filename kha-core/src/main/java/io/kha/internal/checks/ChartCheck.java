@@ -125,23 +125,20 @@ final class ChartCheck {
         boolean taken = chart.secretValues().keySet().stream().anyMatch(other -> other.startsWith(path + "."));
         for (var key : keys) {
             boolean item = key.startsWith("[");
-            taken |= !item && !value.isObject() && isSet(value);
+            boolean malformed = key.isEmpty() || (item ? !key.endsWith("]") : value.isArray());
+            taken |= !item && !value.isObject() && ChartValues.isSet(value);
             value = ChartValues.child(value, key);
-            if (key.isEmpty() || (item && value.isMissingNode())) {
+            if (key.isEmpty() || ((item || malformed) && value.isMissingNode())) {
                 findings.error(
                         where,
-                        Shown.quoted(path) + (item ? " names an item that the values lack" : " is not a path of keys"),
+                        Shown.quoted(path) + (malformed ? " is not a path of keys and [indexes]" : " names an item that the values lack"),
                         "write a path such as auth.password or users[0].key; the values need each such item, at least as ''");
                 return;
             }
         }
-        if (taken || isSet(value)) {
+        if (taken || ChartValues.isSet(value)) {
             findings.error(
                     where, Shown.quoted(path) + " would replace another value of the chart", "remove one of the two");
         }
-    }
-
-    private static boolean isSet(JsonNode value) {
-        return value.isContainerNode() || !value.asText("").isEmpty();
     }
 }

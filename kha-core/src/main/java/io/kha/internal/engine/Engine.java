@@ -137,13 +137,15 @@ public final class Engine implements AutoCloseable {
             if (plan.isEmpty()) {
                 return recorder.alone(facts);
             }
+            var cells = new CellBox(source);
+            cells.computed.put(Plan.class, Optional.of(given)); // for FleetCache.applied: a fresh plan may name fewer losses
             return new Runner(
                             plan,
                             job,
                             connections,
                             facts,
                             survey,
-                            new CellBox(source),
+                            cells,
                             source::now,
                             reporter,
                             cancellation,

@@ -85,6 +85,11 @@ public final class ChartValues {
         return value;
     }
 
+    /** Whether a value is more than a placeholder. */
+    public static boolean isSet(JsonNode value) {
+        return value.isContainerNode() || !value.asText("").isEmpty();
+    }
+
     static void put(ObjectNode values, String path, JsonNode value) {
         var keys = keys(path);
         JsonNode parent = values;

@@ -87,6 +87,11 @@ public record Deletion(Seen api, String step) {
         return Lists.concat(byUid.values(), ownedClaims(byUid.keySet()));
     }
 
+    /** Whether no purge deletes a namespace. Kubernetes reserves the prefix. */
+    public static boolean sparesNamespace(String name) {
+        return name.equals("default") || name.startsWith("kube-");
+    }
+
     private static String consequence(ObjectName object) {
         return switch (object.holdsData() ? object.kind() : "") {
             case ObjectName.CLAIM -> "the PVC is deleted, and its volume may be too";

@@ -24,6 +24,11 @@ public record RolloutStatus(String kind, Doc workload) {
         return isObserved() && lack().or(this::unavailable).isEmpty();
     }
 
+    /** A paused rollout cannot end, so no add-on waits for it. */
+    public static boolean isPaused(Doc workload) {
+        return workload.text("spec", "paused").equals("true");
+    }
+
     public boolean replacesPods() {
         return !kind.startsWith("Replica") && !workload.text("spec", "updateStrategy", "type").equals("OnDelete");
     }

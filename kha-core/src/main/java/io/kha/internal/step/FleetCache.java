@@ -1,7 +1,9 @@
 package io.kha.internal.step;
 
+import io.kha.Plan;
 import io.kha.step.Fleet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A fleet that keeps what many steps compute from the same answers, for one round of decisions. */
@@ -19,6 +21,11 @@ public interface FleetCache {
     /** The same for a value that no step of an apply changes, unless it changes the key too. Each host's steps would otherwise compute it from all hosts. */
     static <T> T forRun(Fleet fleet, Object key, Supplier<T> value) {
         return fleet instanceof FleetCache cached ? once(cached.runCache(), key, value) : value.get();
+    }
+
+    /** The plan that is being applied; empty while planning. */
+    static Optional<Plan> applied(Fleet fleet) {
+        return forRun(fleet, Plan.class, Optional::empty);
     }
 
     /** Unlike computeIfAbsent, this lets one value be made of others. */

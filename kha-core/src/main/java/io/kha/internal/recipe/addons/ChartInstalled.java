@@ -2,6 +2,7 @@ package io.kha.internal.recipe.addons;
 
 import io.kha.Chart;
 import io.kha.Loss;
+import io.kha.Plan;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.Known;
@@ -19,7 +20,7 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -87,23 +88,26 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
     }
 
     /** The first upgrade of an apply asks for all, so that one stop is enough. A chart that cannot tell yet does so in its turn. */
-    private List<String> unnamedOfAll(Fleet fleet) {
+    private List<Loss> unnamedOfAll(Fleet fleet) {
         var now = PlannedFleet.advisory(fleet);
         var rendered = ChartState.due(now).stream()
                 .filter(each -> Rendering.of(each, Rendering.Mode.CLIENT, now).isPresent() && !restoring)
                 .toList();
         return LiveObjects.together(rendered, each -> Known.asked(() -> new ChartInstalled(each, false).unnamed(fleet)))
-                .stream().flatMap(names -> names.orElse(List.of()).stream()).toList();
+                .stream().flatMap(lost -> lost.orElse(List.of()).stream()).toList();
     }
 
-    private List<String> unnamed(Fleet fleet) {
+    private List<Loss> unnamed(Fleet fleet) {
         var losses = lost(PlannedFleet.advisory(fleet));
-        var named = named(losses, fleet).stream().map(it -> it.kind() + it.name()).collect(Collectors.toSet());
-        return losses.stream().filter(it -> !named.contains(it.kind() + it.name())).map(it -> it.name() + (it.kind().equals(Loss.OBJECT_DATA) ? " (only values)" : "")).toList();
+        var named = FleetCache.applied(fleet).map(Plan::destroys).orElse(losses).stream().map(it -> it.kind() + it.name()).collect(Collectors.toSet());
+        return losses.stream().filter(it -> !named.contains(it.kind() + it.name())).toList();
     }
 
-    private Optional<Decision> stop(List<String> unnamed) {
-        var what = "Helm has not run for the chart " + chart.name() + ", because the upgrade would delete what the plan did not name: " + String.join(", ", new LinkedHashSet<>(unnamed));
+    private Optional<Decision> stop(List<Loss> unnamed) {
+        var names = new LinkedHashMap<String, String>();
+        unnamed.stream().distinct().forEach(it -> names.merge(it.what(), it.name(), (a, b) -> a + ", " + b));
+        var what = "Helm has not run for the chart " + chart.name() + ", because the add-ons would lose what the plan did not name: "
+                + names.entrySet().stream().map(it -> it.getValue() + " (" + it.getKey() + ")").collect(Collectors.joining("; "));
         var remedy = "check that the charts and their values are whole; if they are, plan again: the new plan lists this among what it destroys";
         return unnamed.isEmpty() ? Optional.empty() : Optional.of(Decision.refused("addons", what, remedy));
     }
@@ -115,16 +119,9 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
                 ChartLosses.of(chart, id(), now));
     }
 
-    private record Named(String chart) {}
-
-    /** The losses as they were when this run first asked. An apply does that at its start, and ends unless its plan names them. */
-    private List<Loss> named(List<Loss> losses, Fleet fleet) {
-        return FleetCache.forRun(fleet, new Named(chart.name()), () -> losses);
-    }
-
     @Override
     public List<Loss> losses(Seen seen, Fleet fleet) {
-        return named(Known.asked(() -> lost(fleet)).orElse(List.of()), fleet); // if unknown, any loss stops the apply
+        return Known.asked(() -> lost(fleet)).orElse(List.of()); // if unknown, any loss stops the apply
     }
 
     private Decision unchecked(Seen seen, Fleet fleet) {

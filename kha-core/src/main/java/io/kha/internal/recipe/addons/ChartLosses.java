@@ -133,11 +133,11 @@ final class ChartLosses {
             var object = ObjectName.of(old, before.namespace());
             var next = given.get(object);
             if (next != null && object.kind().equals("Secret")) {
-                long lost = filledKeys(old)
+                var lost = filledKeys(old)
                         .filter(key -> filledKeys(next).noneMatch(key::equals))
-                        .count();
-                if (lost > 0) {
-                    var what = "the chart " + before.name() + " removes or empties " + lost + " of its keys";
+                        .toList();
+                if (!lost.isEmpty()) {
+                    var what = "the chart " + before.name() + " removes or empties these keys: " + Lists.few(lost);
                     losses.add(object.loss(Loss.OBJECT_DATA, step, what));
                 }
             }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.Secret;
+import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.HostScript;
@@ -56,7 +57,10 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
     static List<String> lines(Chart chart, Fleet fleet) {
         var missing = missing(chart, fleet);
         var served = ObjectName.paths(missing, PlannedFleet.advisory(fleet));
-        return missing.stream().map(it -> Shown.plain(it + " is missing" + (served.containsKey(it) ? "" : ", and so is its CRD"))).toList();
+        return missing.stream()
+                .map(it -> served.containsKey(it) ? Kinds.name(it.kind(), served.get(it).path()) + " is missing" : it + " is missing, and so is its CRD")
+                .map(Shown::plain)
+                .toList();
     }
 
     @Override

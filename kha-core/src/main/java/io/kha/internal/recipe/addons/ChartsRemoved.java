@@ -132,8 +132,8 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
                         .detached(Helm.limit(TIMEOUT), ApiLists.LEASES));
             }
             if (keepsRecord) {
-                forgetting.add(
-                        purges ? 0 : forgetting.size(), uninstall.attached(Duration.ofMinutes(2), ApiLists.LEASES));
+                var forget = uninstall.using("# plan: delete the record of the release $2 in the namespace $3\n");
+                forgetting.add(purges ? 0 : forgetting.size(), forget.attached(Duration.ofMinutes(2), ApiLists.LEASES));
             }
         }
         // A release's own namespace comes last, because it has the record.

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 
 /** Holds the names in {@code purge} and {@code keep} against the add-ons that the cluster has. */
 public final class Purge {
+    private static final String LATE = ". A chart that was dropped without purge has left its PVCs, CRDs and namespace: delete them with kubectl";
+
     private Purge() {}
 
     static List<Read<?>> reads(Cluster cluster) {
@@ -65,7 +67,7 @@ public final class Purge {
                                     "the cluster has no add-on " + name + "; it has "
                                             + (names.isEmpty() ? "none" : String.join(", ", names)),
                                     "correct the name before you apply; if the add-on is gone, remove it from "
-                                            + key))));
+                                            + key + (key.equals("purge") ? LATE : "")))));
         } catch (UnknownRead u) {
             warnings.add(Problem.warning(
                     "addons",
@@ -106,8 +108,7 @@ public final class Purge {
 
     /** Whether a namespace is Kubernetes' own, the definition has something in it, or a release that is not purged leaves its data there. */
     private static boolean isNeeded(String namespace, Fleet fleet) {
-        return namespace.equals("default")
-                || namespace.startsWith("kube-")
+        return Deletion.sparesNamespace(namespace)
                 || Charts.of(fleet.cluster()).stream().map(Addon::namespace).anyMatch(namespace::equals)
                 || Revision.in(fleet, Revision.ALL).stream()
                         .anyMatch(other -> other.namespace().equals(namespace) && !includes(other.name(), fleet))

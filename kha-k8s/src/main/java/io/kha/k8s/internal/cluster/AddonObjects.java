@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
@@ -142,7 +143,7 @@ final class AddonObjects {
                 .findFirst()
                 .orElseGet(() -> Doc.parse(
                         "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"" + name + "\"}}"));
-        return ManifestsRemoved.SYSTEM.contains(name)
+        return Set.of("default", "kube-node-lease", "kube-public", "kube-system").contains(name)
                         || others.stream().anyMatch(other -> other.path().equals("/api/v1/namespaces/" + name))
                 ? List.of()
                 : List.of(object);

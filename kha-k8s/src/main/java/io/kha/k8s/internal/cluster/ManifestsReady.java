@@ -42,7 +42,7 @@ final class ManifestsReady extends ApiStep {
         var desired = item.assumed();
         var spec = item.object().at("spec");
         if (desired.passing()
-                || spec.text("paused").equals("true")
+                || RolloutStatus.isPaused(item.object())
                 || spec.text("suspend").equals("true")) {
             return Optional.empty();
         }
@@ -80,7 +80,7 @@ final class ManifestsReady extends ApiStep {
 
     private static Optional<String> lack(Item item, Seen api, Fleet fleet, UnaryOperator<String> get) {
         return await(item, Duration.ZERO, fleet.cluster())
-                .flatMap(wait -> Doc.object(api, item.assumed().path()).flatMap(object -> {
+                .flatMap(wait -> Doc.object(api, item.assumed().path()).filter(live -> !RolloutStatus.isPaused(live)).flatMap(object -> {
                     var list = "{\"kind\":\"" + item.kind() + "List\",\"items\":[" + object + "]}";
                     return ClusterApi.lacking(wait, list, get)
                             .orElseGet(() -> Wait.lacking(wait, List.of(object)))

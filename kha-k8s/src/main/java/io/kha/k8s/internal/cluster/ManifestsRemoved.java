@@ -37,7 +37,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +47,6 @@ import java.util.stream.Stream;
  * The webhooks and custom resources of dropped charts go in the same turns.
  */
 final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destructive, StepSeries.Linked {
-    static final Set<String> SYSTEM = Set.of("default", "kube-node-lease", "kube-public", "kube-system");
-
     private final AddonObjects.Cache cache;
     private final List<Deletion.Uninstalling> charts;
 
@@ -115,7 +112,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             Doc.object(seen, each.path())
                     .filter(ObjectOps::isMarked)
                     .filter(object -> !identities.contains(each.identity()))
-                    .filter(object -> !each.kind().equals("Namespace") || !SYSTEM.contains(each.object().name()))
+                    .filter(object -> !each.kind().equals("Namespace") || !Deletion.sparesNamespace(each.object().name()))
                     .ifPresent(object ->
                             (FoundObjects.includes(each.path(), object, seen) ? returned : deleted).put(each, object));
         }

@@ -70,11 +70,19 @@ final class ManifestsServe extends ApiCheck {
         var changes = new ManifestChanges(all, true, api, fleet);
         var due = changes.due();
         if (!due.isEmpty()) {
+            var kinds = items.stream()
+                    .filter(item -> item.isUnknownTo(api))
+                    .map(item -> item.kind() + " of " + item.apiVersion())
+                    .distinct()
+                    .toList();
             var what = addon + " is not as defined: "
                     + ManifestChanges.words(due.stream()
                             .map(each -> each.name() + " " + changes.state(each))
                             .toList());
-            if (due.stream().anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {
+            if (!kinds.isEmpty()) {
+                var remedy = "install the CRD, unless an earlier add-on has it; then apply the cluster";
+                findings.error(Sign.DIFFERS, "", what + "; there is no CRD for " + Lists.few(kinds), remedy);
+            } else if (due.stream().anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {
                 findings.error(Sign.DIFFERS, "", what, "apply the cluster");
             } else {
                 findings.warning(Sign.DIFFERS, "", what, "apply the cluster");

@@ -1,0 +1,20 @@
+package io.kha.internal.model;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kha.Chart;
+import io.kha.internal.util.YamlTrees;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ReleaseWorkloadsTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPausedDeploymentIsNotWaitedFor(boolean paused) {
+        var wait = ReleaseWorkloads.await(Chart.of("shop", Path.of("shop")).namespace("web"), "Deployment", "/apis/apps/v1/deployments");
+        var live = YamlTrees.ifReadable("{spec: {paused: " + paused
+                + "}, metadata: {annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: web}}}");
+        assertEquals(paused, ReleaseWorkloads.lacking(wait, live.stream(), (kind, it) -> false).isEmpty());
+    }
+}
