@@ -19,7 +19,8 @@ final class LossText {
     /** The number of things of each kind, for a plan's first line. */
     static String counted(List<Loss> losses) {
         var names = losses.stream()
-                .sorted(Comparator.comparing(it -> it.kind().equals(Loss.OBJECT_DATA))) // or "values in" seems to cover the rest
+                .sorted(Comparator.comparing(
+                        it -> it.kind().equals(Loss.OBJECT_DATA))) // or "values in" seems to cover the rest
                 .collect(Collectors.groupingBy(
                         Loss::kind, LinkedHashMap::new, Collectors.mapping(Loss::name, Collectors.toSet())));
         return names.entrySet().stream()
@@ -60,8 +61,10 @@ final class LossText {
         var text = new StringBuilder();
         places.forEach((what, where) -> {
             boolean many = where.size() > FEW
-                    && losses.stream().allMatch(it -> !it.what().equals(what) || it.kind().equals(Loss.OBJECT));
-            text.append("- " + (many ? counted(Loss.OBJECT, where.size()) : String.join(", ", where)) + ": " + what + "\n");
+                    && losses.stream()
+                            .allMatch(it -> !it.what().equals(what) || it.kind().equals(Loss.OBJECT));
+            text.append(
+                    "- " + (many ? counted(Loss.OBJECT, where.size()) : String.join(", ", where)) + ": " + what + "\n");
             if (many) {
                 text.append("    " + StepsText.wrapped(String.join(", ", new TreeSet<>(where)), "    ") + "\n");
             }

@@ -168,7 +168,8 @@ class ChartDefinitionTest {
         assertEquals(full, Definition.parse(Definition.toYaml(full, where -> Map.of("file", file.toString()))));
         for (var path : List.of("a.0.c", "a[0]c")) {
             var wrong = HELM.install(List.of(chart.secretValue(path, secret)));
-            var said = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(wrong))).toString();
+            var said = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(wrong)))
+                    .toString();
             assertTrue(said.contains("is not a path") && said.contains("users[0].key"), said);
         }
         for (var path : List.of("a[2]", "a[0]", "a[0].b", "a.c", "b[0]", "a[-1]", "a[0", "a[0]c", "[0]", "a.[0].c")) {
@@ -186,7 +187,8 @@ class ChartDefinitionTest {
                 .map(Problem::what)
                 .toList();
         assertEquals(
-                List.of("whoever has the definition can read what seems to be a secret: \"apiToken\", \"db.rootPassword\""),
+                List.of(
+                        "whoever has the definition can read what seems to be a secret: \"apiToken\", \"db.rootPassword\""),
                 warnings);
     }
 

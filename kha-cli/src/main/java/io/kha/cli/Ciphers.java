@@ -13,7 +13,8 @@ import javax.net.ssl.TrustManager;
 final class Ciphers {
     private Ciphers() {}
 
-    @SuppressWarnings("FutureReturnValueIgnored") // an algorithm that is missing is reported by the connection that needs it
+    @SuppressWarnings(
+            "FutureReturnValueIgnored") // an algorithm that is missing is reported by the connection that needs it
     static void preload() {
         ForkJoinPool.commonPool().submit(Ciphers::load);
     }

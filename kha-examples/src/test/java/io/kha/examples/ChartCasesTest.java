@@ -37,7 +37,14 @@ import org.junit.jupiter.api.TestMethodOrder;
 class ChartCasesTest extends OnTheLab {
     private static final Path TEMPLATES = Path.of("src/test/resources/chart-cases");
     private static final List<String> CASES = List.of(
-            "secrets", "delete-hook", "refusing-hook", "subchart", "recreate", "random", "operator", "operator-cluster");
+            "secrets",
+            "delete-hook",
+            "refusing-hook",
+            "subchart",
+            "recreate",
+            "random",
+            "operator",
+            "operator-cluster");
     private static final List<String> UPGRADED = List.of("secrets", "recreate", "operator", "m1", "m2", "m3");
     private static final String SECRETS = """
             global: {slack_api_url: "https://chat.example.org/SHOWN"}
@@ -51,7 +58,8 @@ class ChartCasesTest extends OnTheLab {
 
     @BeforeAll
     void writeCharts() throws IOException {
-        for (var name : Stream.concat(CASES.stream(), Stream.of("many", "large")).toList()) {
+        for (var name :
+                Stream.concat(CASES.stream(), Stream.of("many", "large")).toList()) {
             write(charts.resolve(name), "templates", name + ".yaml", "_helpers.tpl");
         }
         write(charts.resolve("subchart/charts/kinds"), "crds", "alarms.yaml");
@@ -63,9 +71,14 @@ class ChartCasesTest extends OnTheLab {
         built();
         var plan = planned(all(List.of()));
         assertFalse(plan.problems().toString().contains("database."), plan.problems()::toString);
-        assertEquals(List.of(), plan.diff().lines().filter(it -> it.matches(" +- .*")).toList());
+        assertEquals(
+                List.of(),
+                plan.diff().lines().filter(it -> it.matches(" +- .*")).toList());
         applied(plan);
-        says(get("secret/settings", ".data.all | base64decode"), "\"routing_key\":\"SHOWN\"", "\"url\":\"SHOWN-declared\"");
+        says(
+                get("secret/settings", ".data.all | base64decode"),
+                "\"routing_key\":\"SHOWN\"",
+                "\"url\":\"SHOWN-declared\"");
     }
 
     @Test
@@ -91,7 +104,8 @@ class ChartCasesTest extends OnTheLab {
                         spec: {size: large, backup: daily}
                         """).orFail("kubectl apply");
         var first = planned(all(UPGRADED));
-        assertEquals(1, first.diff().lines().filter(it -> it.contains("routing_key")).count());
+        assertEquals(
+                1, first.diff().lines().filter(it -> it.contains("routing_key")).count());
         says(failed(first), "Role/m1", "Role/m2", "Role/m3", "stores.cases.example.org");
         assertEquals("daily", get("store/mine", ".spec.backup"));
         assertTrue(exists("role/m1"));
@@ -133,10 +147,23 @@ class ChartCasesTest extends OnTheLab {
         assertFalse(hooked.contains("stay"), hooked);
         assertTrue(exists("store/main"));
         var operatorWasThere = CompletableFuture.supplyAsync(() -> {
-            persistently("-n", "cases", "wait", "store/main", "--for=jsonpath={.metadata.deletionTimestamp}", "--timeout=2m");
+            persistently(
+                    "-n",
+                    "cases",
+                    "wait",
+                    "store/main",
+                    "--for=jsonpath={.metadata.deletionTimestamp}",
+                    "--timeout=2m");
             pause(Duration.ofSeconds(5)); // a kha that does not wait would go on
             var there = exists("serviceaccount/operator");
-            persistently("-n", "cases", "patch", "store/main", "--type=merge", "-p", "{\"metadata\": {\"finalizers\": null}}");
+            persistently(
+                    "-n",
+                    "cases",
+                    "patch",
+                    "store/main",
+                    "--type=merge",
+                    "-p",
+                    "{\"metadata\": {\"finalizers\": null}}");
             return there;
         });
         applied(plan);
@@ -157,21 +184,27 @@ class ChartCasesTest extends OnTheLab {
 
     private static void write(Path chart, String folder, String... files) throws IOException {
         var inner = Files.createDirectories(chart.resolve(folder));
-        Files.writeString(chart.resolve("Chart.yaml"), "apiVersion: v2\nname: " + chart.getFileName() + "\nversion: 1.0.0\n");
+        Files.writeString(
+                chart.resolve("Chart.yaml"), "apiVersion: v2\nname: " + chart.getFileName() + "\nversion: 1.0.0\n");
         for (var file : files) {
             Files.writeString(inner.resolve(file), Files.readString(TEMPLATES.resolve(file)));
         }
     }
 
     private Chart chart(String name) {
-        return Chart.of(name, charts.resolve(name)).namespace("cases").wait(false).timeout(Duration.ofMinutes(1));
+        return Chart.of(name, charts.resolve(name))
+                .namespace("cases")
+                .wait(false)
+                .timeout(Duration.ofMinutes(1));
     }
 
     private List<Chart> all(List<String> upgraded) {
         var all = new ArrayList<>(CASES.stream().map(this::chart).toList());
-        all.set(0, chart("secrets")
-                .values(upgraded.isEmpty() ? SECRETS : SECRETS.replace("SHOWN", "SHOWN-next"))
-                .secretValue("receivers[0].url", Secret.of("SHOWN-declared")));
+        all.set(
+                0,
+                chart("secrets")
+                        .values(upgraded.isEmpty() ? SECRETS : SECRETS.replace("SHOWN", "SHOWN-next"))
+                        .secretValue("receivers[0].url", Secret.of("SHOWN-declared")));
         for (int i = 1; i <= 10; i++) {
             all.add(chart("many").name("m" + i));
         }
@@ -180,7 +213,8 @@ class ChartCasesTest extends OnTheLab {
     }
 
     private Plan planned(List<Chart> wanted) {
-        var defined = cluster.with(c -> c.addons(Addons.none().install(wanted).helm(Path.of(lab.get("KHA_LAB_HELM_4")))));
+        var defined =
+                cluster.with(c -> c.addons(Addons.none().install(wanted).helm(Path.of(lab.get("KHA_LAB_HELM_4")))));
         var plan = kha.plan(defined);
         System.out.print(plan.diff());
         assertEquals(List.of(), plan.errors());
@@ -205,7 +239,8 @@ class ChartCasesTest extends OnTheLab {
     }
 
     private boolean exists(String object) {
-        return !persistently("-n", "cases", "get", object, "--ignore-not-found", "-o", "name").isEmpty();
+        return !persistently("-n", "cases", "get", object, "--ignore-not-found", "-o", "name")
+                .isEmpty();
     }
 
     private static void says(Object said, String... words) {

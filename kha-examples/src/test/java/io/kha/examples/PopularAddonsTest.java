@@ -102,7 +102,9 @@ class PopularAddonsTest extends OnTheLab {
         }
         hasNoMarker(
                 "the master's logs and notes",
-                script.ssh("master-1", "journalctl -o cat; find /var/lib/kha /run/kha /var/log/pods -type f -exec cat {} +"));
+                script.ssh(
+                        "master-1",
+                        "journalctl -o cat; find /var/lib/kha /run/kha /var/log/pods -type f -exec cat {} +"));
     }
 
     @Test
@@ -115,7 +117,12 @@ class PopularAddonsTest extends OnTheLab {
         assertEquals(data, persistently("get", "crd,namespaces,pvc", "-A", "-o", "name"));
         assertEquals(
                 "deployment.apps/coredns\ndaemonset.apps/kube-proxy",
-                persistently("get", "deploy,ds,sts,validatingwebhookconfigurations,mutatingwebhookconfigurations", "-A", "-o", "name"));
+                persistently(
+                        "get",
+                        "deploy,ds,sts,validatingwebhookconfigurations,mutatingwebhookconfigurations",
+                        "-A",
+                        "-o",
+                        "name"));
         run("plan --diff").orFail("the plan that should be empty");
     }
 
@@ -137,7 +144,8 @@ class PopularAddonsTest extends OnTheLab {
     private void define(String addons) throws IOException {
         Files.writeString(
                 Files.createDirectories(work).resolve("cluster.yaml"),
-                Definition.toYaml(cluster) + "addons:\n  helm: " + lab.get("KHA_LAB_HELM_4") + "\n  install:\n" + addons.indent(4));
+                Definition.toYaml(cluster) + "addons:\n  helm: " + lab.get("KHA_LAB_HELM_4") + "\n  install:\n"
+                        + addons.indent(4));
     }
 
     private Command planAndApply(String consent) throws IOException, InterruptedException {
@@ -161,7 +169,8 @@ class PopularAddonsTest extends OnTheLab {
                 .start();
         try {
             while (!process.waitFor(1500, TimeUnit.MILLISECONDS)) {
-                assertFalse(System.nanoTime() - begun > TimeUnit.MINUTES.toNanos(15), "kha does not end: see " + output);
+                assertFalse(
+                        System.nanoTime() - begun > TimeUnit.MINUTES.toNanos(15), "kha does not end: see " + output);
                 if (arguments.startsWith("apply")) {
                     completeJobs();
                 }
@@ -170,14 +179,18 @@ class PopularAddonsTest extends OnTheLab {
             process.destroy();
         }
         var said = Files.readString(output);
-        System.out.printf("$ kha %s%n%s    exit %d after %.0f s%n", arguments, said, process.exitValue(), (System.nanoTime() - begun) / 1e9);
+        System.out.printf(
+                "$ kha %s%n%s    exit %d after %.0f s%n",
+                arguments, said, process.exitValue(), (System.nanoTime() - begun) / 1e9);
         hasNoMarker("the output", said);
         hasNoMarker("the log", Files.readString(work.resolve("log")));
         return new Command(process.exitValue(), said);
     }
 
     private void completeJobs() throws IOException {
-        for (var job : new ObjectMapper().readTree(persistently("get", "--raw", "/apis/batch/v1/jobs")).path("items")) {
+        for (var job : new ObjectMapper()
+                .readTree(persistently("get", "--raw", "/apis/batch/v1/jobs"))
+                .path("items")) {
             if (job.path("status").has("startTime") && !job.path("status").has("completionTime")) {
                 var status = """
                         {"status": {"succeeded": 1, "completionTime": "%s", "conditions": [
@@ -195,18 +208,26 @@ class PopularAddonsTest extends OnTheLab {
     }
 
     private long releases(String labels) {
-        return persistently("get", "secrets", "-A", "-l", "owner=helm" + labels, "-o", "name").lines().count();
+        return persistently("get", "secrets", "-A", "-l", "owner=helm" + labels, "-o", "name")
+                .lines()
+                .count();
     }
 
     /** A registry's login is in base64 once more. */
     private void secretsHave(List<String> markers) {
         var data = persistently(
-                "get", "secrets", "-A", "-l", "owner!=helm", "-o",
+                "get",
+                "secrets",
+                "-A",
+                "-l",
+                "owner!=helm",
+                "-o",
                 "go-template={{range .items}}{{range .data}}{{if .}}{{base64decode .}}{{end}}{{end}}{{end}}");
         var decoded = Pattern.compile("\"auth\": *\"([^\"]+)\"")
                 .matcher(data)
                 .replaceAll(login -> new String(Base64.getDecoder().decode(login.group(1)), UTF_8));
-        assertEquals(List.of(), markers.stream().filter(it -> !decoded.contains(it)).toList(), "in no Secret");
+        assertEquals(
+                List.of(), markers.stream().filter(it -> !decoded.contains(it)).toList(), "in no Secret");
         System.out.println("    Secrets have all " + markers.size() + " markers");
     }
 

@@ -102,13 +102,17 @@ class ReleasedHostsTest {
                 source(fleet),
                 new KubernetesApi(),
                 "test")) {
-            Callable<List<String>> drift =
-                    () -> engine
-                            .verify(cluster, hosts.inventory(), List.of(new DriftCheck(Recipe.standard(null))), List.of(), all -> all)
-                            .findings()
-                            .stream()
-                            .map(Finding::what)
-                            .toList();
+            Callable<List<String>> drift = () -> engine
+                    .verify(
+                            cluster,
+                            hosts.inventory(),
+                            List.of(new DriftCheck(Recipe.standard(null))),
+                            List.of(),
+                            all -> all)
+                    .findings()
+                    .stream()
+                    .map(Finding::what)
+                    .toList();
             assertEquals(List.of(), drift.call());
 
             // Without the ConfigMaps only kha's own record can explain a value, as for a change of settings.

@@ -328,7 +328,8 @@ final class SampleOperations {
         try {
             Files.createDirectories(chart.resolve("templates"));
             Files.writeString(chart.resolve("Chart.yaml"), "{apiVersion: v2, name: own, version: 1.0.0}");
-            Files.writeString(chart.resolve("templates/map.yaml"), map.formatted("own") + "\n---\n" + map.formatted("gone"));
+            Files.writeString(
+                    chart.resolve("templates/map.yaml"), map.formatted("own") + "\n---\n" + map.formatted("gone"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

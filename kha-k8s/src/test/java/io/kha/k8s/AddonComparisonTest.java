@@ -271,12 +271,18 @@ class AddonComparisonTest extends WithSnapshots {
         apply(kha.plan(with(shop)));
         var crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/things.example.org";
         // The simulated Helm leaves no managedFields.
-        assertTrue(fleet.ask("PATCH", crd + "?fieldManager=helm", "application/apply-patch+yaml", Files.readString(file)).found());
+        assertTrue(
+                fleet.ask("PATCH", crd + "?fieldManager=helm", "application/apply-patch+yaml", Files.readString(file))
+                        .found());
         long copies = (bytesOfAnEmptyPlan() - without) / fields.length();
         assertTrue(copies < 50, "the plan allocates " + copies + " times the size of the schema");
 
-        patch(crd, "{spec: {versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}");
-        says("the change by hand of spec.versions is taken back", kha.plan(with(shop)).destroys());
+        patch(
+                crd,
+                "{spec: {versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}");
+        says(
+                "the change by hand of spec.versions is taken back",
+                kha.plan(with(shop)).destroys());
     }
 
     private long bytesOfAnEmptyPlan() {

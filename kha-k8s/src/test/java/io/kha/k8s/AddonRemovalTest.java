@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,7 +68,8 @@ class AddonRemovalTest extends WithSnapshots {
     }
 
     private void patch(String path, String metadata) {
-        assertTrue(fleet.ask("PATCH", path, "application/merge-patch+json", "{metadata: " + metadata + "}").found());
+        assertTrue(fleet.ask("PATCH", path, "application/merge-patch+json", "{metadata: " + metadata + "}")
+                .found());
     }
 
     private static List<String> lost(Plan plan) {
@@ -95,7 +95,9 @@ class AddonRemovalTest extends WithSnapshots {
         }
         apply(kha.plan(with(addons.toArray(Addon[]::new))));
         for (var name : names) {
-            patch("/api/v1/namespaces/" + name + "/secrets/sh.helm.release.v1." + name + ".v1", "{labels: {version: '2'}}");
+            patch(
+                    "/api/v1/namespaces/" + name + "/secrets/sh.helm.release.v1." + name + ".v1",
+                    "{labels: {version: '2'}}");
         }
         assertEquals(49, lost(kha.plan(purging(names.toArray(String[]::new)))).size());
         assertEquals(37, lost(Converged.to(kha, cluster)).size());
@@ -170,7 +172,8 @@ class AddonRemovalTest extends WithSnapshots {
         apply(kha.plan(with(chart("mail", claim, object("Secret", "key"), HOOK))));
         var once = new AtomicBoolean(true);
         fleet.failAlways(
-                point -> point.op() != null && point.op().describe().contains("helm uninstall") && once.getAndSet(false),
+                point ->
+                        point.op() != null && point.op().describe().contains("helm uninstall") && once.getAndSet(false),
                 Fault.exit(1, "the hook refuses"));
         says("the hook refuses", kha.apply(kha.plan(cluster)));
         var record = CORE + "secrets/sh.helm.release.v1.mail.v";

@@ -138,8 +138,7 @@ public final class BringUp {
                         Doc.parse(((ApiAnswer) answer).body()).at("items").items()) {
                     var metadata = item.at("metadata").edit();
                     if (metadata.has("managedFields")) { // a simulated time tells only how many requests came before
-                        metadata.path("managedFields")
-                                .forEach(it -> ((ObjectNode) it).remove("time"));
+                        metadata.path("managedFields").forEach(it -> ((ObjectNode) it).remove("time"));
                     }
                     if (list.equals(PODS)) {
                         metadata.remove("resourceVersion");

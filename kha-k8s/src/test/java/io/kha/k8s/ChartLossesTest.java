@@ -131,7 +131,9 @@ class ChartLossesTest extends WithSnapshots {
         assertEquals(List.of(), lost(Converged.to(kha, with(chart("1.0.1", moved)))));
 
         var empty = with(chart("1.0.2", moved.replace("other", "\"{{ .Values.password }}\"")));
-        says("did not name: shop/Secret/key (the chart shop removes or empties these keys: key)", assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(empty))));
+        says(
+                "did not name: shop/Secret/key (the chart shop removes or empties these keys: key)",
+                assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(empty))));
         assertEquals(List.of("shop/Secret/key"), lost(Converged.to(kha, empty)));
     }
 

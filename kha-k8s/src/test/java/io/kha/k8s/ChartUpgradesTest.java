@@ -27,7 +27,8 @@ class ChartUpgradesTest extends WithSnapshots {
     private static final String QUEUES = "/apis/example.org/v1/namespaces/default/queues";
     private static final String WEB = "/apis/apps/v1/namespaces/default/deployments/web";
     private static final String SUBCHART = "charts/kinds/crds/queues.yaml";
-    private static final String QUEUE = "{apiVersion: example.org/v1, kind: Queue, metadata: {name: mail}, spec: {size: a}}";
+    private static final String QUEUE =
+            "{apiVersion: example.org/v1, kind: Queue, metadata: {name: mail}, spec: {size: a}}";
     private static final String DEPLOYMENT = """
             {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: one}},
              template: {metadata: {labels: {app: one}}, spec: {containers: [{name: app, image: app}]}}}}
@@ -84,7 +85,9 @@ class ChartUpgradesTest extends WithSnapshots {
         chart("web", "templates/web.yaml", DEPLOYMENT.replace("image: app", "image: swordfish"));
         var after = maps.values("end: new");
         var wanted = with(web, after.name("a"), after.name("b"));
-        says("did not name: default/ConfigMap/a-old (deleted, because the chart a no longer gives it); default/ConfigMap/b-old", kha.apply(kha.plan(wanted)));
+        says(
+                "did not name: default/ConfigMap/a-old (deleted, because the chart a no longer gives it); default/ConfigMap/b-old",
+                kha.apply(kha.plan(wanted)));
         assertFalse(isUpgraded("web"));
 
         var plan = Converged.to(kha, wanted);
@@ -144,12 +147,16 @@ class ChartUpgradesTest extends WithSnapshots {
     void aSavedPlanStillCoversItsLossesWhenTheRenderingIsGone() throws IOException {
         var secret = "{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: {%s: x}}";
         var file = "templates/secret.yaml";
-        apply(kha.plan(with(chart("a", file, secret.formatted("a", "old")), chart("b", file, secret.formatted("b", "old")))));
-        var wanted = with(chart("a", file, secret.formatted("a", "new")), chart("b", file, secret.formatted("c", "old")));
+        apply(kha.plan(
+                with(chart("a", file, secret.formatted("a", "old")), chart("b", file, secret.formatted("b", "old")))));
+        var wanted =
+                with(chart("a", file, secret.formatted("a", "new")), chart("b", file, secret.formatted("c", "old")));
         says("did not name", kha.apply(kha.plan(wanted)));
         var plan = kha.plan(wanted);
         says("destroys 1 object, values in 1 object", plan.summary());
-        fleet.failAt(point -> point.op() != null && point.op().describe().contains("upgrade of the release b"), Fault.exit(1, "killed"));
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("upgrade of the release b"),
+                Fault.exit(1, "killed"));
         says("killed", kha.apply(plan));
         host(0).delete("/run/kha/rendered/b.gz");
         kha.apply(Plan.read(wanted, plan.toJson())).orThrow();
@@ -168,11 +175,15 @@ class ChartUpgradesTest extends WithSnapshots {
 
     @Test
     void aPurgeSaysEachThingOnce_andVerifyNamesAMissingCrd() throws IOException {
-        var wanted = with(chart("kinds", "crds/queues.yaml", crd("first", "size")), Manifests.of("mail", QUEUE).namespace("kube-mail"));
+        var wanted = with(
+                chart("kinds", "crds/queues.yaml", crd("first", "size")),
+                Manifests.of("mail", QUEUE).namespace("kube-mail"));
         apply(kha.plan(wanted));
-        var purge = kha.plan(cluster.with(c -> c.addons(Addons.of().helm(folder.resolve("helm")).purge("kinds", "mail", "gone"))));
+        var purge = kha.plan(cluster.with(
+                c -> c.addons(Addons.of().helm(folder.resolve("helm")).purge("kinds", "mail", "gone"))));
         for (var once : List.of("kube-mail/Queue/mail", "helm uninstall", "delete the record", "has left its PVCs")) {
-            assertEquals(1, purge.diff().lines().filter(line -> line.contains(once)).count(), purge.diff());
+            assertEquals(
+                    1, purge.diff().lines().filter(line -> line.contains(once)).count(), purge.diff());
         }
         assertFalse(purge.diff().contains("Namespace/kube-mail"));
 
@@ -188,7 +199,8 @@ class ChartUpgradesTest extends WithSnapshots {
         apply(kha.plan(with(kinds)));
         fleet.ask("PATCH", CRD + "/status", "application/merge-patch+json", "{status: {storedVersions: [v1]}}");
         var label = crd("first", "size").replaceFirst("(?s)annotations.*", "labels: {backup: daily}}}");
-        assertEquals(List.of(), kha.plan(with(kinds, Manifests.of("label", label))).errors());
+        assertEquals(
+                List.of(), kha.plan(with(kinds, Manifests.of("label", label))).errors());
     }
 
     @Test
@@ -213,6 +225,8 @@ class ChartUpgradesTest extends WithSnapshots {
         var hook = DEPLOYMENT.replace("name: web", "name: web, annotations: {helm.sh/hook: pre-upgrade}");
         var shop = chart("shop", "templates/hook.yaml", hook);
         Converged.to(kha, wanted);
-        says("upgrade hooks do; the last revision has Deployment/web", kha.plan(with(shop.values("a: b"))).diff());
+        says(
+                "upgrade hooks do; the last revision has Deployment/web",
+                kha.plan(with(shop.values("a: b"))).diff());
     }
 }

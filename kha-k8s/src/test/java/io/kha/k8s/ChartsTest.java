@@ -440,7 +440,9 @@ class ChartsTest extends WithSnapshots {
         var changed = with(shop.values(values.formatted("other-" + PASSWORD)));
         plan = kha.plan(changed);
         showsNoSecret(plan);
-        says("db.password: (hidden) -> (hidden);  env[0].value: (hidden) -> (hidden);  users[0].apiKey: (hidden)", plan.steps());
+        says(
+                "db.password: (hidden) -> (hidden);  env[0].value: (hidden) -> (hidden);  users[0].apiKey: (hidden)",
+                plan.steps());
     }
 
     @Tag("slow")

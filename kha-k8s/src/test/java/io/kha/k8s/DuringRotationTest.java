@@ -68,7 +68,8 @@ class DuringRotationTest {
 
     /** Takes a copy of hosts that have had the earlier stages. */
     private void rotateUpTo(Rotation next) {
-        var done = List.of(Rotation.values()).subList(0, List.of(Rotation.values()).indexOf(next));
+        var done =
+                List.of(Rotation.values()).subList(0, List.of(Rotation.values()).indexOf(next));
         use(Fleets.builtOnce(
                 () -> {
                     done.forEach(stage -> apply(stage(stage)).orThrow());
@@ -86,8 +87,9 @@ class DuringRotationTest {
     }
 
     private void rotateFrom(Rotation next) {
-        List.of(Rotation.values()).subList(List.of(Rotation.values()).indexOf(next), 3).forEach(stage -> apply(stage(stage))
-                .orThrow());
+        List.of(Rotation.values())
+                .subList(List.of(Rotation.values()).indexOf(next), 3)
+                .forEach(stage -> apply(stage(stage)).orThrow());
     }
 
     private void interrupt(Plan plan, Host host, String operation) {
@@ -264,7 +266,8 @@ class DuringRotationTest {
         rotateFrom(Rotation.TRUST_BOTH);
         comesBackStale(outdated);
         dies(m3);
-        assertEquals(List.of(m1.name()), kha.status(outdated).unfinished().get(0).hosts());
+        assertEquals(
+                List.of(m1.name()), kha.status(outdated).unfinished().get(0).hosts());
     }
 
     @Test

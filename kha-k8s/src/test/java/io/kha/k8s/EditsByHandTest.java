@@ -102,10 +102,15 @@ class EditsByHandTest {
     @Test
     void probesImagesAndAddressesAreNamed() {
         var address = site.definition.host("m2").address();
-        var probe = "livenessProbe: {failureThreshold: 8, initialDelaySeconds: 10, timeoutSeconds: 15, httpGet: {path: /livez, host: " + address + "}}";
+        var probe =
+                "livenessProbe: {failureThreshold: 8, initialDelaySeconds: 10, timeoutSeconds: 15, httpGet: {path: /livez, host: "
+                        + address + "}}";
         HandEdit.field("kube-apiserver", "", "", probe).make(site.fleet);
         assertEquals(List.of(), shown());
-        assertEquals(List.of(), kha.plan(site.definition.with(c -> c.images(i -> i.repository("example.org/k8s")))).destroys());
+        assertEquals(
+                List.of(),
+                kha.plan(site.definition.with(c -> c.images(i -> i.repository("example.org/k8s"))))
+                        .destroys());
         var apiserver = HandEdit.manifest("kube-apiserver");
         var edits = List.of(
                 new HandEdit("m2", apiserver, "the probe livenessProbe", "", "Threshold: 8", "Threshold: 30"),

@@ -94,7 +94,8 @@ class HiddenDriftTest {
             new HandEdit("m1", APISERVER, "", "", ":2379", ":1").make(fleet);
         }
         var program = Kubeadm.Component.APISERVER;
-        var flagged = SINGLE.with(c -> c.kubeadm(k -> k.extraArgs(program, Map.of("encryption-provider-config", keys))));
+        var flagged =
+                SINGLE.with(c -> c.kubeadm(k -> k.extraArgs(program, Map.of("encryption-provider-config", keys))));
         try (var kha = Built.kha(fleet)) {
             says(kha.plan(flagged).errors(), "Secrets unreadable", "extraVolumes");
             var above = List.of(new Kubeadm.Volume("/srv", "/srv", true));
@@ -166,7 +167,9 @@ class HiddenDriftTest {
             kha.apply(kha.plan(CLUSTER)).orThrow();
             assertTrue(kha.plan(CLUSTER).isUpToDate());
             // The reboot has moved a DNS pod.
-            assertEquals(List.of("dns/pods"), kha.verify(CLUSTER).findings().stream().map(Finding::check).toList());
+            assertEquals(
+                    List.of("dns/pods"),
+                    kha.verify(CLUSTER).findings().stream().map(Finding::check).toList());
         }
     }
 
@@ -185,7 +188,10 @@ class HiddenDriftTest {
         var fleet = Built.fleet(SINGLE);
         fleet.host("w1").delete(HandEdit.CONFIG);
         try (var kha = Built.kha(fleet)) {
-            says(kha.plan(SINGLE.with(c -> c.kubernetes("1.35.0"))).errors().get(0), "w1 lacks " + HandEdit.CONFIG, "1.34.3");
+            says(
+                    kha.plan(SINGLE.with(c -> c.kubernetes("1.35.0"))).errors().get(0),
+                    "w1 lacks " + HandEdit.CONFIG,
+                    "1.34.3");
         }
     }
 
@@ -197,7 +203,9 @@ class HiddenDriftTest {
             new HandEdit(host, APISERVER, "", "", edit.pattern(), edit.replacement()).make(fleet);
         });
         new HandEdit("w1", HandEdit.CONFIG, "", "", "\\z", "maxPods: 20\npodpidslimit: 9\n").make(fleet);
-        var merged = CLUSTER.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "4h")).kubelet(Map.of("maxPods", 150))));
+        var merged =
+                CLUSTER.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "4h"))
+                        .kubelet(Map.of("maxPods", 150))));
         try (var kha = Built.kha(fleet)) {
             says(drift(kha, CLUSTER), "was set on m1, so", "was set on m2, so", "no setting of the definition");
             says(kha.plan(CLUSTER.with(c -> c.kubernetes("1.35.0"))).destroys(), "was set on m1, so");
@@ -213,8 +221,12 @@ class HiddenDriftTest {
         var path = HandEdit.manifest(pod);
         // The simulated kubeadm gives etcd no image.
         var image = HandEdit.field("etcd", "", "", "image: registry.k8s.io/etcd:3.6.5-0");
-        CLUSTER.masters().forEach(it -> new HandEdit(it.name(), image.path(), "", "", image.pattern(), image.replacement()).make(fleet));
-        master.write("/root/" + pod + ".yaml.bak", master.text(path).replaceFirst("(" + pod + ":v?)[\\d.]+", "$1" + version));
+        CLUSTER.masters()
+                .forEach(it -> new HandEdit(it.name(), image.path(), "", "", image.pattern(), image.replacement())
+                        .make(fleet));
+        master.write(
+                "/root/" + pod + ".yaml.bak",
+                master.text(path).replaceFirst("(" + pod + ":v?)[\\d.]+", "$1" + version));
         master.delete(path);
         try (var kha = Built.kha(fleet)) {
             says(drift(kha, CLUSTER), "would downgrade", "to " + version);
@@ -290,7 +302,8 @@ class HiddenDriftTest {
         var fleet = SimulatedFleet.keptIn(folder, SINGLE);
         try (var kha = Built.kha(fleet)) {
             kha.apply(kha.plan(SINGLE)).orThrow();
-            Stream.of("crt", "key").forEach(end -> fleet.host("m1").delete("/etc/kubernetes/pki/etcd/healthcheck-client." + end));
+            Stream.of("crt", "key")
+                    .forEach(end -> fleet.host("m1").delete("/etc/kubernetes/pki/etcd/healthcheck-client." + end));
         }
         try (var kha = Built.kha(SimulatedFleet.keptIn(folder, SINGLE))) {
             says(kha.plan(SINGLE).diff(), "healthcheck-client");

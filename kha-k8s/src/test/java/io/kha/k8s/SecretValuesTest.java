@@ -64,13 +64,12 @@ class SecretValuesTest extends WithSnapshots {
     private Cluster marked(boolean inline, int replicas, String mark) throws IOException {
         var shop = Files.createDirectories(folder.resolve("shop/templates")).getParent();
         Files.writeString(shop.resolve("Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}");
-        Files.writeString(
-                shop.resolve("templates/all.yaml"),
-                """
+        Files.writeString(shop.resolve("templates/all.yaml"), """
                 {apiVersion: v1, kind: Secret, metadata: {name: all}, stringData: {a: '{{ .Values.hook }}', b: 'Zq7va Zq7vb'}}
                 ---
                 {apiVersion: v1, kind: Secret, metadata: {name: first, annotations: {helm.sh/hook: pre-install}}, data: {a: %s}}
-                """.formatted(base64("pin: 739104628, ini: " + base64("bind = Zq7v-nested-a, Zq7v-nested-b"))));
+                """.formatted(
+                        base64("pin: 739104628, ini: " + base64("bind = Zq7v-nested-a, Zq7v-nested-b"))));
         var text = """
                 replicas: %d
                 hook: https://chat.example.org/Zq7v-%2$s
@@ -95,7 +94,8 @@ class SecretValuesTest extends WithSnapshots {
         marked(true, 1, "a"); // writes the chart
         var chart = Chart.of("shop", folder.resolve("shop"));
         var later = Manifests.of("map", "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}\n");
-        Function<String, Cluster> with = values -> cluster.with(c -> c.addons(Addons.of(chart.values(values), later).helm(folder.resolve("helm"))));
+        Function<String, Cluster> with = values -> cluster.with(
+                c -> c.addons(Addons.of(chart.values(values), later).helm(folder.resolve("helm"))));
         var first = with.apply("{colour: teal, port: 8080, tag: '1.10', from: ['{podSubnet}']}");
         var master = cluster.masters().get(0);
         apply(kha.plan(first));
@@ -112,7 +112,8 @@ class SecretValuesTest extends WithSnapshots {
         assertEquals(first.addons(), kha.adopt(master).addons());
 
         var second = with.apply("{hook: teal, colour: pink}");
-        fleet.failAt(point -> point.op() != null && point.op().describe().contains("helm upgrade"), Fault.exit(1, "no"));
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("helm upgrade"), Fault.exit(1, "no"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(second)));
         says("helm get values", kha.history(master).get(0).needs());
         assertFalse(kha.history(master).get(0).definition().contains("pink"));
@@ -140,10 +141,15 @@ class SecretValuesTest extends WithSnapshots {
         var encoded = base64("bind Zq7v-nested-a;");
         fleet.failAt(
                 point -> point.op() != null && point.op().describe().contains("helm upgrade"),
-                Fault.exit(1, "shop:v1.2 bad Zq7va, Zq7v-nested-a, 739104628, " + encoded + " {\"data\":{\"a\":\"Zq7v-old\"}}"));
+                Fault.exit(
+                        1,
+                        "shop:v1.2 bad Zq7va, Zq7v-nested-a, 739104628, " + encoded
+                                + " {\"data\":{\"a\":\"Zq7v-old\"}}"));
         shown.add(kha.apply(kha.plan(first), shown::add));
         says("shop:v1.2 bad ******, ******, ******, ", shown);
-        says("\n      replicas: 2;\n      routes[0].key: (hidden)", applied(first, shown).diff());
+        says(
+                "\n      replicas: 2;\n      routes[0].key: (hidden)",
+                applied(first, shown).diff());
 
         var approved = kha.plan(marked(inline, 2, "b")).toJson();
         for (var other : List.of("a", "c")) {
@@ -153,10 +159,13 @@ class SecretValuesTest extends WithSnapshots {
 
         var second = marked(inline, 3, "b");
         shown.add(diagnosis(second));
-        says("replicas: 2 -> 3;\n      routes[0].to: (hidden) -> (hidden)", applied(second, shown).diff());
+        says(
+                "replicas: 2 -> 3;\n      routes[0].to: (hidden) -> (hidden)",
+                applied(second, shown).diff());
         applied(cluster, shown);
         kha.history(cluster).forEach(revision -> shown.add(revision.definition() + revision.needs()));
         var marks = Pattern.compile("Zq7v|739104628|" + encoded.substring(8, 20));
-        assertEquals(List.of(), shown.toString().lines().filter(marks.asPredicate()).toList());
+        assertEquals(
+                List.of(), shown.toString().lines().filter(marks.asPredicate()).toList());
     }
 }

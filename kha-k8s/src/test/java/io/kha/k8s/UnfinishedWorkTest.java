@@ -74,7 +74,10 @@ class UnfinishedWorkTest extends WithSeededHosts {
         assertFalse(report.healthy());
         assertEquals(
                 List.of("m1"), report.findings().stream().map(Finding::host).toList());
-        assertEquals("set .kubernetes(\"1.36.2\"), and apply the plan of kha.plan(cluster)" + " (if this definition is an old copy, the cluster's history has the current one)", remedy());
+        assertEquals(
+                "set .kubernetes(\"1.36.2\"), and apply the plan of kha.plan(cluster)"
+                        + " (if this definition is an old copy, the cluster's history has the current one)",
+                remedy());
         assertEquals(remedy(), report.findings().get(0).remedy());
         assertEquals(
                 "Kubernetes 1.36.2 is not in place everywhere",

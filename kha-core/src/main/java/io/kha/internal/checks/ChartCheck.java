@@ -131,7 +131,10 @@ final class ChartCheck {
             if (key.isEmpty() || ((item || malformed) && value.isMissingNode())) {
                 findings.error(
                         where,
-                        Shown.quoted(path) + (malformed ? " is not a path of keys and [indexes]" : " names an item that the values lack"),
+                        Shown.quoted(path)
+                                + (malformed
+                                        ? " is not a path of keys and [indexes]"
+                                        : " names an item that the values lack"),
                         "write a path such as auth.password or users[0].key; the values need each such item, at least as ''");
                 return;
             }

@@ -86,7 +86,8 @@ final class NetworkChartCheck implements Check {
                             || it.path().equals(NetworkValues.CALICO_POOLS))
                     .map(NetworkValues.Value::path)
                     .filter(path -> secret.stream()
-                            .anyMatch(key -> (path + ".").startsWith(key + ".") || key.replace('[', '.').startsWith(path + ".")))
+                            .anyMatch(key -> (path + ".").startsWith(key + ".")
+                                    || key.replace('[', '.').startsWith(path + ".")))
                     .forEach(path -> findings.error(
                             AddonCheck.place(network, chart) + ".secretValue",
                             "a secret value would replace " + path + ", which kha has to compare with the definition",

@@ -51,10 +51,12 @@ public final class Edits {
         edits.fields(new Place("", ""), tree(before), wanted);
         var addons = entries(wanted.path("addons").path("install"));
         after.contents().forEach((setting, digest) -> {
-            if (!setting.endsWith(NormalForm.HIDDEN) && !before.contents().getOrDefault(setting, digest).equals(digest)) {
+            if (!setting.endsWith(NormalForm.HIDDEN)
+                    && !before.contents().getOrDefault(setting, digest).equals(digest)) {
                 var was = before.contents().get(setting + NormalForm.HIDDEN);
                 var is = after.contents().get(setting + NormalForm.HIDDEN);
-                edits.content(setting, addons, is == null || is.equals(was) ? "" : was == null ? "may change" : "change");
+                edits.content(
+                        setting, addons, is == null || is.equals(was) ? "" : was == null ? "may change" : "change");
             }
         });
         return edits.found;
@@ -83,8 +85,8 @@ public final class Edits {
                                                 || network.path("name").asText().equals(own)
                                         ? name.replaceFirst("[^.]*", "network")
                                         : setting);
-        var shown = Pattern.compile(
-                Pattern.quote(place.path()) + (name.endsWith(".values") ? "(\\..*)?" : "(\\.text|\\.manifests|\\.chart)?"));
+        var shown = Pattern.compile(Pattern.quote(place.path())
+                + (name.endsWith(".values") ? "(\\..*)?" : "(\\.text|\\.manifests|\\.chart)?"));
         if (found.stream().noneMatch(edit -> shown.matcher(edit.subject()).matches())) {
             add(place, HIDDEN, HIDDEN, place.before("the content has changed"));
         } else if (!hidden.isEmpty()) {
@@ -107,7 +109,8 @@ public final class Edits {
         if (before.equals(after)) {
             return;
         }
-        boolean implied = key.equals("version") || (parent.path().matches("addons\\.install\\.[^.]+") && key.matches("chart|manifests"));
+        boolean implied = key.equals("version")
+                || (parent.path().matches("addons\\.install\\.[^.]+") && key.matches("chart|manifests"));
         var place = parent.at(key, implied && after.isValueNode() && before.isValueNode() ? "" : key);
         var present =
                 Stream.of(before, after).filter(node -> !node.isMissingNode()).toList();
@@ -223,6 +226,7 @@ public final class Edits {
     }
 
     private void add(Place place, String before, String after, String text) {
-        found.add(Highlight.of(Highlight.EDIT, place.path(), before, after, List.of(), text.replace(NormalForm.WITHHELD, "(hidden)")));
+        found.add(Highlight.of(
+                Highlight.EDIT, place.path(), before, after, List.of(), text.replace(NormalForm.WITHHELD, "(hidden)")));
     }
 }

@@ -75,8 +75,11 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
 
     /** Whether both are of one definition. Earlier releases recorded no {@link #HIDDEN} digests. */
     public boolean matches(NormalForm other) {
-        return yaml.equals(other.yaml) && needs.equals(other.needs) && Stream.concat(contents.keySet().stream(), other.contents.keySet().stream())
-                .allMatch(key -> key.endsWith(HIDDEN) || Objects.equals(contents.get(key), other.contents.get(key)));
+        return yaml.equals(other.yaml)
+                && needs.equals(other.needs)
+                && Stream.concat(contents.keySet().stream(), other.contents.keySet().stream())
+                        .allMatch(key ->
+                                key.endsWith(HIDDEN) || Objects.equals(contents.get(key), other.contents.get(key)));
     }
 
     /**
@@ -88,7 +91,8 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         var contents = new ArrayList<String>();
         contents(cluster, Inventory.EMPTY, Sources.NONE, true)
                 .forEach((key, digest) -> contents.add(key.startsWith(JOB) ? digest : key + digest));
-        return Content.of(withoutValues(writer.yaml(named(cluster))) + new TreeSet<>(contents)).sha256();
+        return Content.of(withoutValues(writer.yaml(named(cluster))) + new TreeSet<>(contents))
+                .sha256();
     }
 
     /** Or a saved plan would let its readers try passwords. */
@@ -119,11 +123,15 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
                     .filter(archive -> chart.path().isPresent())
                     .ifPresent(archive -> all.put("addons." + chart.name(), digest(archive)));
             if (!chart.values().isEmpty() || !chart.valuesSource().isEmpty()) {
-                Object values = masked ? ChartValues.masked(JSON.valueToTree(chart.values()), WITHHELD, text -> false) : chart.values();
+                Object values = masked
+                        ? ChartValues.masked(JSON.valueToTree(chart.values()), WITHHELD, text -> false)
+                        : chart.values();
                 all.put("addons." + chart.name() + ".values", ofText.apply(ChartValues.json(values)));
             }
             if (!masked && ChartValues.hidesInline(chart)) {
-                all.put("addons." + chart.name() + ".values" + HIDDEN, ofText.apply(ChartValues.json(new TreeMap<>(ChartValues.hidden(chart)))));
+                all.put(
+                        "addons." + chart.name() + ".values" + HIDDEN,
+                        ofText.apply(ChartValues.json(new TreeMap<>(ChartValues.hidden(chart)))));
             }
         }
         for (var manifests : AllAddons.manifests(cluster)) {

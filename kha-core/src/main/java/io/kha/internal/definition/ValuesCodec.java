@@ -85,7 +85,10 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
             return values;
         }
         var text = ChartValues.json(masked).replace(SecretRule.MASK, NormalForm.WITHHELD) + "\n";
-        return new Values(mapping(YamlTrees.read(text).get(0)), values.files(), values.text().map(plain -> text));
+        return new Values(
+                mapping(YamlTrees.read(text).get(0)),
+                values.files(),
+                values.text().map(plain -> text));
     }
 
     private static Map<String, Object> mapping(JsonNode tree) {
@@ -96,7 +99,8 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
     static String withheldIn(String yaml, Predicate<String> plain, Map<String, String> needs) {
         for (var document : yaml.contains("values:") ? YamlTrees.ifReadable(yaml) : List.<JsonNode>of()) {
             JsonNode before = document.deepCopy();
-            List.of("addons", "network", "cloudProvider").forEach(key -> withhold(key, document.path(key), plain, needs));
+            List.of("addons", "network", "cloudProvider")
+                    .forEach(key -> withhold(key, document.path(key), plain, needs));
             if (!document.equals(before)) {
                 return DocumentWriter.yaml(mapping(document));
             }
@@ -114,12 +118,17 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
             if (!field.getKey().equals("values") || where.endsWith(".secretValue")) {
                 withhold(place, value, plain, needs);
             } else if (value.isObject() || value.asText().contains("\n")) {
-                var tree = YamlTrees.ifReadable(value.asText()).stream().findFirst().orElse(value);
+                var tree = YamlTrees.ifReadable(value.asText()).stream()
+                        .findFirst()
+                        .orElse(value);
                 var masked = ChartValues.masked(tree, NormalForm.WITHHELD, plain);
                 if (!masked.equals(tree)) {
                     field.setValue(tree.equals(value) ? masked : TextNode.valueOf(ChartValues.json(masked) + "\n"));
                     needs.keySet().removeIf(key -> key.startsWith(place + "."));
-                    needs.put(place, "a value for each " + NormalForm.WITHHELD + ", which may be in a Secret; `helm get values NAME -n NAMESPACE` shows today's, which may differ");
+                    needs.put(
+                            place,
+                            "a value for each " + NormalForm.WITHHELD
+                                    + ", which may be in a Secret; `helm get values NAME -n NAMESPACE` shows today's, which may differ");
                 }
             }
         }

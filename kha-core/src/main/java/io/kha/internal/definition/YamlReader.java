@@ -177,7 +177,8 @@ final class YamlReader {
         } else if (text.text().contains(NormalForm.WITHHELD)) {
             context.error(
                     text,
-                    "the cluster's history has " + NormalForm.WITHHELD + " here, because the value looks secret or may be in a chart's Secret",
+                    "the cluster's history has " + NormalForm.WITHHELD
+                            + " here, because the value looks secret or may be in a chart's Secret",
                     "write the value that the cluster has in its place");
         } else if (text.plain() && CURLY_QUOTES.matcher(text.text()).matches()) {
             context.error(

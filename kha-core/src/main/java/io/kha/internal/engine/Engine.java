@@ -131,25 +131,17 @@ public final class Engine implements AutoCloseable {
         var facts = UnfitWorkers.asIn(plan, facts(plan.cluster(), job.leftAlone(plan.cluster())));
         var survey = survey(plan.cluster(), facts, job);
         var origin = new Job.Origin(given, author);
-        var recorder =
-                new Recorder(plan, job, connections, survey, view(plan.cluster(), facts, job.inventory()), origin, reporter);
+        var recorder = new Recorder(
+                plan, job, connections, survey, view(plan.cluster(), facts, job.inventory()), origin, reporter);
         try {
             if (plan.isEmpty()) {
                 return recorder.alone(facts);
             }
             var cells = new CellBox(source);
-            cells.computed.put(Plan.class, Optional.of(given)); // for FleetCache.applied: a fresh plan may name fewer losses
+            cells.computed.put(
+                    Plan.class, Optional.of(given)); // for FleetCache.applied: a fresh plan may name fewer losses
             return new Runner(
-                            plan,
-                            job,
-                            connections,
-                            facts,
-                            survey,
-                            cells,
-                            source::now,
-                            reporter,
-                            cancellation,
-                            closing)
+                            plan, job, connections, facts, survey, cells, source::now, reporter, cancellation, closing)
                     .run(recorder);
         } finally {
             connections.release();
@@ -236,7 +228,8 @@ public final class Engine implements AutoCloseable {
             UnaryOperator<List<Symptom>> explain)
             throws InterruptedException {
         var facts = begin(cluster);
-        // Only a new connection finds out at once that etcd is gone. On a kept one, requests would wait for their limits.
+        // Only a new connection finds out at once that etcd is gone. On a kept one, requests would wait for their
+        // limits.
         connections.drop(Fleet.API);
         return new Verifier(cluster, facts, survey(cluster, facts, inventory), inventory, source.now())
                 .verify(checks, parts, explain);

@@ -46,8 +46,8 @@ record LateReads(
             return;
         }
         busy.accept(node.host());
-        var reads = new LinkedHashSet<>(
-                u.host().equals(Fleet.API) ? survey.refreshApi(node, graph) : List.<Read<?>>of());
+        var reads =
+                new LinkedHashSet<>(u.host().equals(Fleet.API) ? survey.refreshApi(node, graph) : List.<Read<?>>of());
         reads.addAll(u.reads());
         read(node, u.host(), reads, facts.now(), 0);
     }

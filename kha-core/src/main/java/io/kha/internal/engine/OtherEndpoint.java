@@ -37,7 +37,8 @@ record OtherEndpoint(Cluster cluster, String hostPort) {
     }
 
     Read.Api probe() {
-        return new Read.Api("https://" + hostPort + Release.of(cluster).previous().readiness());
+        return new Read.Api(
+                "https://" + hostPort + Release.of(cluster).previous().readiness());
     }
 
     /** A server that only refuses kha's login may well serve others. */

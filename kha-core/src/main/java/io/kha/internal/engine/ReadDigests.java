@@ -81,7 +81,14 @@ final class ReadDigests {
         Objects.requireNonNull(decided.get(List.of(step.id(), step.host())))
                 .forEach((host, reads) -> hosts.put(host.name(), digest(host, reads)));
         return new PlannedStep(
-                step.id(), step.title(), step.host(), step.reason(), step.ops(), step.open(), step.diff(), written(hosts));
+                step.id(),
+                step.title(),
+                step.host(),
+                step.reason(),
+                step.ops(),
+                step.open(),
+                step.diff(),
+                written(hosts));
     }
 
     /** Of the text {@code true {ID=ANSWER, ID=ANSWER}}, which is never held whole. */

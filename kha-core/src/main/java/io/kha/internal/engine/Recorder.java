@@ -35,7 +35,14 @@ final class Recorder {
     private final Set<Host> told = new HashSet<>();
     private Optional<Job.Recording> recording = Optional.empty();
 
-    Recorder(Plan plan, Job job, Connections connections, Survey survey, Fleet fleet, Job.Origin origin, Consumer<Event> listener) {
+    Recorder(
+            Plan plan,
+            Job job,
+            Connections connections,
+            Survey survey,
+            Fleet fleet,
+            Job.Origin origin,
+            Consumer<Event> listener) {
         this.plan = plan;
         this.job = job;
         this.connections = connections;

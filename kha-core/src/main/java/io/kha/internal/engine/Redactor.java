@@ -102,7 +102,8 @@ public final class Redactor {
     private void learn(Cluster cluster) {
         names.add(cluster.name());
         cluster.hosts().forEach(host -> names.addAll(List.of(host.name(), host.address())));
-        names.addAll(List.of(cluster.endpoint().address(), "" + cluster.endpoint().port(), "true", "false"));
+        names.addAll(
+                List.of(cluster.endpoint().address(), "" + cluster.endpoint().port(), "true", "false"));
         Stream.of(cluster.system().proxy(), cluster.downloads().flatMap(Downloads::proxy))
                 .flatMap(Optional::stream)
                 .forEach(proxy -> proxy.password()
@@ -129,8 +130,8 @@ public final class Redactor {
                 });
         cluster.etcd().existing().flatMap(ExistingEtcd::credentials).ifPresent(given -> learn(given.key()));
         charts.forEach(chart -> chart.secretValues().values().forEach(it -> password(it.revealText())));
-        charts.forEach(chart -> chart.login()
-                .ifPresent(it -> login(it.user(), it.password().revealText())));
+        charts.forEach(chart ->
+                chart.login().ifPresent(it -> login(it.user(), it.password().revealText())));
         // Only their keys suggest that these are secret, so short ones do not count.
         charts.forEach(chart -> ChartValues.passwords(chart).forEach(it -> learn(Secret.of(it))));
         Stream.of(Kubeadm.Component.values())
@@ -272,10 +273,13 @@ public final class Redactor {
             all.names.addAll(names);
             charts.stream()
                     .flatMap(chart -> ChartValues.hidden(chart).entrySet().stream())
-                    .filter(it -> it.getValue().length() > 3 && !POD_FIELD.matcher(it.getKey()).find())
+                    .filter(it -> it.getValue().length() > 3
+                            && !POD_FIELD.matcher(it.getKey()).find())
                     .map(Map.Entry::getValue)
-                    .flatMap(text -> Stream.concat(Stream.of(text), SETTING.matcher(text).results().map(it -> it.group(1))))
-                    .filter(text -> !all.isOrdinary(text) && !SYSTEM_PATH.matcher(text).matches())
+                    .flatMap(text -> Stream.concat(
+                            Stream.of(text), SETTING.matcher(text).results().map(it -> it.group(1))))
+                    .filter(text ->
+                            !all.isOrdinary(text) && !SYSTEM_PATH.matcher(text).matches())
                     .forEach(text -> {
                         all.password(text);
                         all.value(text);

@@ -151,7 +151,9 @@ final class SavedPlanCheck {
     }
 
     private static long withoutWaits(PlannedStep step) {
-        return StepLosses.executed(step).stream().filter(op -> !op.kind().equals("await")).count();
+        return StepLosses.executed(step).stream()
+                .filter(op -> !op.kind().equals("await"))
+                .count();
     }
 
     private static List<Map<String, String>> commands(PlannedStep step) {

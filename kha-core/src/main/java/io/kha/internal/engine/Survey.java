@@ -84,7 +84,8 @@ final class Survey {
     /** Asks the API for what is not known yet, unless it was out of reach. */
     void complete(List<Read<?>> reads) throws InterruptedException {
         if (!facts.isOutOfReach(Fleet.API) && !facts.asked(Fleet.API).containsAll(reads)) {
-            var unasked = cluster.masters().stream().filter(it -> facts.silence(it) == null && !facts.asked(it).contains(ADMIN));
+            var unasked = cluster.masters().stream()
+                    .filter(it -> facts.silence(it) == null && !facts.asked(it).contains(ADMIN));
             read(new LinkedHashSet<>(unasked.toList()), master -> Lists.with(identity, ADMIN));
             read(Map.of(Fleet.API, reads));
         }

@@ -123,7 +123,9 @@ public final class ChartValues {
     /** A copy with the mask in place of each hidden value, but for the texts that are known to be plain and do not look secret. */
     public static JsonNode masked(JsonNode values, String mask, Predicate<String> plain) {
         var kept = plain.and(text -> !text.contains(SecretRule.MASK));
-        return replace(SecretRule.maskedTree(values), it -> isHidden(it) && !kept.test(it.asText()) ? TextNode.valueOf(mask) : it);
+        return replace(
+                SecretRule.maskedTree(values),
+                it -> isHidden(it) && !kept.test(it.asText()) ? TextNode.valueOf(mask) : it);
     }
 
     private static boolean isHidden(JsonNode value) {
@@ -172,7 +174,9 @@ public final class ChartValues {
         var found = leaves(values);
         found.entrySet()
                 .removeIf(it -> it.getValue().equals(masked.get(it.getKey()))
-                        || REFERENCE.matcher(it.getKey() + "=" + it.getValue().asText()).matches());
+                        || REFERENCE
+                                .matcher(it.getKey() + "=" + it.getValue().asText())
+                                .matches());
         return found;
     }
 

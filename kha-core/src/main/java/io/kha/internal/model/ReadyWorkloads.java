@@ -191,8 +191,7 @@ public final class ReadyWorkloads {
 
     /** Whether a pod is ready and is not being deleted. */
     public static boolean isReady(JsonNode pod) {
-        return !pod.path("metadata").hasNonNull("deletionTimestamp")
-                && new Doc(pod).is("Ready");
+        return !pod.path("metadata").hasNonNull("deletionTimestamp") && new Doc(pod).is("Ready");
     }
 
     private static String said(Doc state) {

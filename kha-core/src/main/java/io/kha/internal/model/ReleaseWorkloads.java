@@ -45,6 +45,7 @@ public final class ReleaseWorkloads {
         var it = new Doc(workload);
         return first.or(new RolloutStatus(kind, it)::lack)
                 .filter(lack -> !it.has("metadata", "deletionTimestamp"))
-                .map(lack -> it.namespace() + "/" + kind + "/" + it.name() + ": " + lack + ReadyWorkloads.refusal(workload));
+                .map(lack ->
+                        it.namespace() + "/" + kind + "/" + it.name() + ": " + lack + ReadyWorkloads.refusal(workload));
     }
 }

@@ -67,12 +67,19 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
     private boolean versionsSeemToDiffer() {
         var before = live.at(VERSIONS);
         var after = given.at(VERSIONS);
-        return once("differ", () -> !before.findValues("schema").equals(after.findValues("schema")) || !ObjectChanges.has(before, after));
+        return once(
+                "differ",
+                () -> !before.findValues("schema").equals(after.findValues("schema"))
+                        || !ObjectChanges.has(before, after));
     }
 
     /** Schemas are large, so they are compared once for each state of the CRD. */
     private boolean once(String question, BooleanSupplier answer) {
-        return ParseCache.get(api, List.of(CrdChange.class, question, name()), List.of(live.path("metadata"), given), any -> answer.getAsBoolean());
+        return ParseCache.get(
+                api,
+                List.of(CrdChange.class, question, name()),
+                List.of(live.path("metadata"), given),
+                any -> answer.getAsBoolean());
     }
 
     /** Only the API knows what it drops from a schema, and whether it takes it. Empty if the versions are plainly the same. */
@@ -80,13 +87,15 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
         var path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + name() + "?fieldManager=helm";
         return live.isMissingNode() || !versionsSeemToDiffer()
                 ? Optional.empty()
-                : Optional.of(new DryRun(path, "application/merge-patch+json", "{\"spec\":" + given.path("spec") + "}"));
+                : Optional.of(
+                        new DryRun(path, "application/merge-patch+json", "{\"spec\":" + given.path("spec") + "}"));
     }
 
     /** Whether the API would take the CRD, and then have other versions. */
     public boolean changesVersions() {
         return once("change", () -> dryRun().map(run -> run.answer(api))
-                .filter(it -> it.found() && !JsonTrees.orMissing(it.body()).at(VERSIONS).equals(live.at(VERSIONS)))
+                .filter(it -> it.found()
+                        && !JsonTrees.orMissing(it.body()).at(VERSIONS).equals(live.at(VERSIONS)))
                 .isPresent());
     }
 
@@ -100,15 +109,19 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
     /** Whether an object is of this kind, in a version that is no longer served. */
     public boolean strands(ObjectName object) {
         return defines(given).test(object)
-                && !version(object.apiVersion().replaceFirst(".*/", "")).path("served").asBoolean();
+                && !version(object.apiVersion().replaceFirst(".*/", ""))
+                        .path("served")
+                        .asBoolean();
     }
 
     /** Refuses to drop a version in which objects may be stored, as the API would. A manifest that only adjusts a CRD lists none. */
     public Optional<Decision> refusal(String addon, String source) {
         return Lists.stream(live.at("/status/storedVersions"))
-                .filter(stored -> given.at(VERSIONS).isArray() && version(stored.asText()).isMissingNode())
+                .filter(stored ->
+                        given.at(VERSIONS).isArray() && version(stored.asText()).isMissingNode())
                 .findFirst()
-                .map(stored -> refused(addon, source, "it lacks " + stored.asText() + ", which is in status.storedVersions"));
+                .map(stored ->
+                        refused(addon, source, "it lacks " + stored.asText() + ", which is in status.storedVersions"));
     }
 
     public Decision refused(String addon, String source, String why) {
@@ -124,17 +137,20 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
         for (var before : live.at(VERSIONS)) {
             var version = before.path("name").asText();
             var schema = version(version).at(SCHEMA);
-            if (before.path("storage").asBoolean() && before.path("served").asBoolean() && once("narrow", () -> narrows(before.at(SCHEMA), schema))) {
-                new LiveObjects(api).answers(List.of(objects(live, version))).values().stream()
-                        .flatMap(answer -> Lists.stream(answer.path("items")))
-                        .map(it -> it.<ObjectNode>deepCopy().remove(List.of("apiVersion", "kind", "metadata", "status")))
-                        .forEach(object -> undefined(object, schema, "", fields));
+            if (before.path("storage").asBoolean()
+                    && before.path("served").asBoolean()
+                    && once("narrow", () -> narrows(before.at(SCHEMA), schema))) {
+                new LiveObjects(api)
+                        .answers(List.of(objects(live, version))).values().stream()
+                                .flatMap(answer -> Lists.stream(answer.path("items")))
+                                .map(it -> it.<ObjectNode>deepCopy()
+                                        .remove(List.of("apiVersion", "kind", "metadata", "status")))
+                                .forEach(object -> undefined(object, schema, "", fields));
             }
         }
-        var what = source + " no longer defines " + Lists.few(List.copyOf(fields)) + ", so objects of this kind lose their values there";
-        return fields.isEmpty()
-                ? List.of()
-                : List.of(ObjectName.of(live, "").loss(Loss.OBJECT_DATA, step, what));
+        var what = source + " no longer defines " + Lists.few(List.copyOf(fields))
+                + ", so objects of this kind lose their values there";
+        return fields.isEmpty() ? List.of() : List.of(ObjectName.of(live, "").loss(Loss.OBJECT_DATA, step, what));
     }
 
     /** Whether a schema may keep less than the one before it. Only then are the objects read, which may be thousands. */
@@ -144,7 +160,8 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
         }
         return Stream.of("items", "additionalProperties").anyMatch(key -> narrows(before.path(key), after.path(key)))
                 || before.path("properties").properties().stream()
-                        .anyMatch(it -> narrows(it.getValue(), after.path("properties").path(it.getKey())));
+                        .anyMatch(it ->
+                                narrows(it.getValue(), after.path("properties").path(it.getKey())));
     }
 
     private static boolean isOpen(JsonNode schema) {

@@ -77,9 +77,11 @@ public record Deletion(Seen api, String step) {
             byUid.put(LiveObjects.uid(live), loss(name.kind(), live, consequence(name) + ", " + reason.apply(key)));
         });
         var lists = deleted.values().stream().flatMap(Deletion::contents).toList();
-        var answers = new LiveObjects(api).answers(lists.stream().map(Contents::read).toList());
+        var answers =
+                new LiveObjects(api).answers(lists.stream().map(Contents::read).toList());
         for (var list : lists) {
-            Lists.stream(answers.getOrDefault(list.read, JsonTrees.JSON.missingNode()).path("items"))
+            Lists.stream(answers.getOrDefault(list.read, JsonTrees.JSON.missingNode())
+                            .path("items"))
                     .filter(list::isNamed)
                     .forEach(item -> byUid.putIfAbsent(
                             LiveObjects.uid(item), loss(list.kind, item, "deleted with the " + list.holder)));
@@ -121,7 +123,8 @@ public record Deletion(Seen api, String step) {
                             "namespace " + name(live), it[0], new Read.Api(it[1]), it[0].equals(ObjectName.CLAIM)));
         }
         return Lists.stream(live.at("/spec/versions"))
-                .filter(it -> ObjectName.of(live, "").isCrd() && it.path("served").asBoolean())
+                .filter(it ->
+                        ObjectName.of(live, "").isCrd() && it.path("served").asBoolean())
                 .max(Comparator.comparing(it -> it.path("storage").asBoolean())) // needs no conversion webhook
                 .map(it -> CrdChange.objects(live, it.path("name").asText()))
                 .map(read -> new Contents("CRD " + name(live), new Doc(live).text("spec", "names", "kind"), read, true))
@@ -153,7 +156,8 @@ public record Deletion(Seen api, String step) {
                 owners(object).stream().filter(live::containsKey).map(live::get).toList();
         return depth > 0
                 && !owners.isEmpty()
-                && owners.stream().allMatch(it -> uids.contains(LiveObjects.uid(it)) || goes(it, uids, live, depth - 1));
+                && owners.stream()
+                        .allMatch(it -> uids.contains(LiveObjects.uid(it)) || goes(it, uids, live, depth - 1));
     }
 
     /** Without pods: the PVC of a pod is an ephemeral volume, which no rollout leaves either. */
@@ -197,10 +201,12 @@ public record Deletion(Seen api, String step) {
         return Lists.stream(set.at("/spec/volumeClaimTemplates"))
                 .filter(template -> isStatefulSet(set))
                 .map(template -> name(template) + "-" + name(set) + "-")
-                .flatMap(prefix -> new LiveObjects(api).claims().stream()
-                        .filter(it -> it.at("/metadata/namespace").asText().equals(namespace))
-                        .filter(it -> name(it).matches(Pattern.quote(prefix) + "[0-9]{1,10}"))
-                        .filter(it -> ordinals.test(Long.parseLong(name(it).substring(prefix.length())))));
+                .flatMap(prefix -> new LiveObjects(api)
+                        .claims().stream()
+                                .filter(it ->
+                                        it.at("/metadata/namespace").asText().equals(namespace))
+                                .filter(it -> name(it).matches(Pattern.quote(prefix) + "[0-9]{1,10}"))
+                                .filter(it -> ordinals.test(Long.parseLong(name(it).substring(prefix.length())))));
     }
 
     private static boolean isStatefulSet(JsonNode object) {

@@ -144,7 +144,8 @@ public record Doc(JsonNode node) {
     /** The texts of an object by key, in its order. */
     public Map<String, String> texts() {
         var texts = new LinkedHashMap<String, String>();
-        node.properties().forEach(field -> texts.put(field.getKey(), field.getValue().asText("")));
+        node.properties()
+                .forEach(field -> texts.put(field.getKey(), field.getValue().asText("")));
         return texts;
     }
 

@@ -73,9 +73,8 @@ public final class Kinds {
     private static final String NAME = "(?!\\.+$)[!-~&&[^/?#%,=&\\\\]]+";
 
     /** The form of an object's path. */
-    static final String OBJECT_PATH =
-            "/apis?/(?<version>(?<=/api/)[^/]+|(?<=/apis/)(?<group>[^/]+)/[^/]+)"
-                    + "(?:/namespaces/(?<namespace>[^/]+))?/(?<plural>[^/]+)/(?<name>[^/]+)";
+    static final String OBJECT_PATH = "/apis?/(?<version>(?<=/api/)[^/]+|(?<=/apis/)(?<group>[^/]+)/[^/]+)"
+            + "(?:/namespaces/(?<namespace>[^/]+))?/(?<plural>[^/]+)/(?<name>[^/]+)";
 
     private static final Pattern PATH = Pattern.compile(OBJECT_PATH);
 
@@ -124,16 +123,13 @@ public final class Kinds {
 
     /** Where an object of a kind that nobody has defined yet is likely to be. */
     public static Resource assumed(Doc object) {
-        return new Resource(
-                plural(object.kind()),
-                !object.namespace().isEmpty());
+        return new Resource(plural(object.kind()), !object.namespace().isEmpty());
     }
 
     /** A kind in the API's list of the kinds of a group. */
     public static Optional<Resource> served(Doc list, String kind) {
         return list.at("resources").items().stream()
-                .filter(each ->
-                        each.kind().equals(kind) && !each.text("name").contains("/"))
+                .filter(each -> each.kind().equals(kind) && !each.text("name").contains("/"))
                 .map(each ->
                         new Resource(each.text("name"), each.text("namespaced").equals("true")))
                 .findFirst();
@@ -150,8 +146,8 @@ public final class Kinds {
     /** What the paths of one object have in common: it may have several versions, and in Kubernetes' own groups it may have moved. */
     public static String identity(String path) {
         var parts = parts(path);
-        return (isOwn(parts.group("version")) ? "" : parts.group("group")) + "/" + namespace(path) + "/" + parts.group("plural") + "/"
-                + parts.group("name");
+        return (isOwn(parts.group("version")) ? "" : parts.group("group")) + "/" + namespace(path) + "/"
+                + parts.group("plural") + "/" + parts.group("name");
     }
 
     /** The namespace of the object of a path; empty if it belongs to none. */

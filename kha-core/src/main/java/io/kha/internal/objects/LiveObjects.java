@@ -115,7 +115,8 @@ public record LiveObjects(Seen api) {
         if (unknown.isEmpty()) {
             return results;
         }
-        throw unknown.get(0).with(unknown.stream().flatMap(u -> u.reads().stream()).toList());
+        throw unknown.get(0)
+                .with(unknown.stream().flatMap(u -> u.reads().stream()).toList());
     }
 
     /** Without those that are not found. */

@@ -42,8 +42,7 @@ public final class ManagedFields {
     }
 
     public static boolean isKhas(Doc entry) {
-        return entry.text("manager").equals(MANAGER)
-                && entry.text("operation").equals("Apply");
+        return entry.text("manager").equals(MANAGER) && entry.text("operation").equals("Apply");
     }
 
     /** Whether an entry's fields go when kha's manifest drops them, as kubectl's own do when it begins to apply on the server. */
@@ -71,10 +70,9 @@ public final class ManagedFields {
         return entries(object)
                 .filter(managers)
                 .flatMap(entry -> leaves(entry.at("fieldsV1"), List.of()))
-                .map(field ->
-                        object.kind().equals("Secret") && field.get(0).equals("f:stringData")
-                                ? Lists.concat(List.of("f:data"), field.subList(1, field.size()))
-                                : field);
+                .map(field -> object.kind().equals("Secret") && field.get(0).equals("f:stringData")
+                        ? Lists.concat(List.of("f:data"), field.subList(1, field.size()))
+                        : field);
     }
 
     private static Stream<List<String>> leaves(Doc tree, List<String> field) {
@@ -117,14 +115,16 @@ public final class ManagedFields {
         }
         var id = new Doc(JsonTrees.orMissing(key.substring(2)));
         var parts = id.texts();
-        BiPredicate<String, String> fits =
-                (given, text) -> given.equals(text) || (given.isEmpty() && parts.size() > 1 && !text.matches("UDP|SCTP"));
+        BiPredicate<String, String> fits = (given, text) ->
+                given.equals(text) || (given.isEmpty() && parts.size() > 1 && !text.matches("UDP|SCTP"));
         return Lists.stream(parent)
                 .map(Doc::new)
                 .filter(item -> item.text().equals(id.text())
                         && parts.keySet().stream().allMatch(part -> fits.test(item.text(part), id.text(part))))
-                .min(Comparator.comparingLong(item ->
-                        parts.keySet().stream().map(item::text).filter(String::isEmpty).count()))
+                .min(Comparator.comparingLong(item -> parts.keySet().stream()
+                        .map(item::text)
+                        .filter(String::isEmpty)
+                        .count()))
                 .map(Doc::node)
                 .orElse(JSON.missingNode());
     }
@@ -134,7 +134,8 @@ public final class ManagedFields {
         var name = "";
         for (int i = 0; i < field.size(); i++) {
             name = name(name, field.get(i));
-            if (!field.get(i).startsWith("f:") && !at(object, field.subList(0, i + 1)).has()) {
+            if (!field.get(i).startsWith("f:")
+                    && !at(object, field.subList(0, i + 1)).has()) {
                 break;
             }
         }

@@ -84,7 +84,9 @@ public final class ObjectChanges {
     /** A CRD's versions are one field, which whoever changes anything in it takes from the add-on. So its schemas need no comparison. */
     private boolean hasInstalledVersions() {
         return path.startsWith("/apis/apiextensions.k8s.io/")
-                && owners(live).stream().anyMatch(it -> it.installs() && it.fields().path("f:spec").has("f:versions"));
+                && owners(live).stream()
+                        .anyMatch(it ->
+                                it.installs() && it.fields().path("f:spec").has("f:versions"));
     }
 
     /** Moves some values of a Secret's {@code stringData} to its {@code data}. */
@@ -201,8 +203,8 @@ public final class ObjectChanges {
     /** A line for each object that cannot be compared. */
     public static <K> List<String> untold(Map<K, ObjectChanges> all, Function<K, String> name, Seen api) {
         var lines = new ArrayList<String>();
-        all.forEach(
-                (key, it) -> it.untold(api).ifPresent(why -> lines.add(Shown.plain(name.apply(key) + " may differ, but " + why))));
+        all.forEach((key, it) ->
+                it.untold(api).ifPresent(why -> lines.add(Shown.plain(name.apply(key) + " may differ, but " + why))));
         return lines;
     }
 
@@ -236,8 +238,7 @@ public final class ObjectChanges {
         return overwritten(
                 sure,
                 !removed.isEmpty(),
-                (name, owners) -> owners.isEmpty()
-                        && names.contains(name.replaceAll("\\[.*?]", "[]")),
+                (name, owners) -> owners.isEmpty() && names.contains(name.replaceAll("\\[.*?]", "[]")),
                 api);
     }
 
@@ -302,7 +303,9 @@ public final class ObjectChanges {
             JsonNode fields, String place, List<JsonNode> values, List<Owner> above, Map<String, List<Owner>> into) {
         for (var field : fields.properties()) {
             var key = field.getKey();
-            var below = values.stream().map(value -> ManagedFields.child(value, key)).toList();
+            var below = values.stream()
+                    .map(value -> ManagedFields.child(value, key))
+                    .toList();
             var before = below.get(0);
             // Operators write their objects back without empty values.
             boolean omitted = before.isMissingNode() && !isStrategic() && isBlank(below.get(1));

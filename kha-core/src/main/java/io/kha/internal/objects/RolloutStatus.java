@@ -30,7 +30,8 @@ public record RolloutStatus(String kind, Doc workload) {
     }
 
     public boolean replacesPods() {
-        return !kind.startsWith("Replica") && !workload.text("spec", "updateStrategy", "type").equals("OnDelete");
+        return !kind.startsWith("Replica")
+                && !workload.text("spec", "updateStrategy", "type").equals("OnDelete");
     }
 
     /** Whether the status is that of the present spec. A Job's status has no generation. */

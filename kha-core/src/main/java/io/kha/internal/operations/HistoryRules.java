@@ -214,8 +214,11 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         return Optional.of((now, ended) -> {
             var secret = InlineValues.inSecrets(now);
             // A value may have moved into a Secret, and earlier releases did not look.
-            var earlier = history.entries().stream().map(it -> it.with(it.ended(), text -> !secret.getOrDefault(text, false)));
-            return writes(new History(earlier.toList()).with(entry.with(ended, text -> !secret.getOrDefault(text, true))), now);
+            var earlier = history.entries().stream()
+                    .map(it -> it.with(it.ended(), text -> !secret.getOrDefault(text, false)));
+            return writes(
+                    new History(earlier.toList()).with(entry.with(ended, text -> !secret.getOrDefault(text, true))),
+                    now);
         });
     }
 

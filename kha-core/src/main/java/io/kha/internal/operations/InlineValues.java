@@ -31,16 +31,22 @@ final class InlineValues {
     private InlineValues() {}
 
     static List<Read<?>> reads(Fleet fleet) {
-        return Charts.of(fleet.cluster()).stream().anyMatch(ChartValues::hidesInline) ? List.of(FoundAddons.RELEASES) : List.of();
+        return Charts.of(fleet.cluster()).stream().anyMatch(ChartValues::hidesInline)
+                ? List.of(FoundAddons.RELEASES)
+                : List.of();
     }
 
     /** By the text of a value, whether a Secret has it. It lacks the charts that are not known to be deployed as defined. */
     static Map<String, Boolean> inSecrets(Fleet fleet) {
         var all = new HashMap<String, Boolean>();
-        for (var chart : Charts.of(fleet.cluster()).stream().filter(ChartValues::hidesInline).toList()) {
+        for (var chart : Charts.of(fleet.cluster()).stream()
+                .filter(ChartValues::hidesInline)
+                .toList()) {
             Known.orEmpty(() -> Releases.objectsIfAsDefined(chart, fleet))
                     .map(it -> secrets(chart, it))
-                    .ifPresent(secrets -> ChartValues.hidden(chart).values().forEach(text -> all.merge(text, isIn(text, secrets), Boolean::logicalOr)));
+                    .ifPresent(secrets -> ChartValues.hidden(chart)
+                            .values()
+                            .forEach(text -> all.merge(text, isIn(text, secrets), Boolean::logicalOr)));
         }
         return all;
     }
@@ -56,20 +62,31 @@ final class InlineValues {
 
     /** Decodes each run on its own, as in the {@code auth} of a Docker config. */
     private static Stream<String> withDecoded(String text) {
-        return Stream.concat(Stream.of(text), BASE64.matcher(text).results()
-                .filter(it -> it.group().length() % 4 != 1)
-                .map(it -> new String(Base64.getDecoder().decode(it.group()), StandardCharsets.UTF_8))
-                .filter(plain -> plain.indexOf('\ufffd') < 0));
+        return Stream.concat(
+                Stream.of(text),
+                BASE64.matcher(text)
+                        .results()
+                        .filter(it -> it.group().length() % 4 != 1)
+                        .map(it -> new String(Base64.getDecoder().decode(it.group()), StandardCharsets.UTF_8))
+                        .filter(plain -> plain.indexOf('\ufffd') < 0));
     }
 
     /** Compares words, because templates quote, escape, fold and reorder. Helm prints 12340000 as 1.234e+07. */
     static boolean isIn(String value, List<String> secrets) {
         var fixed = value.replaceAll("\\{\\{.*?}}|\\{(podSubnet|endpointHost|endpointPort)}", " ");
-        var parts = withDecoded(fixed).flatMap(String::lines).filter(line -> line.strip().length() >= PART);
+        var parts = withDecoded(fixed)
+                .flatMap(String::lines)
+                .filter(line -> line.strip().length() >= PART);
         return secrets.stream().anyMatch(it -> it.contains(value) || (it.length() >= PART && value.contains(it)))
                 || Stream.concat(Stream.of(fixed, fixed.replaceFirst("^(\\d)(?=\\d{6})(\\d*?)0*$", "$1.$2e")), parts)
-                        .filter(form -> !form.matches("v?[\\d./]+")) // no template escapes a version, and its digits are anywhere
-                        .map(form -> WORD.matcher(form).results().map(MatchResult::group).toList())
-                        .anyMatch(words -> !words.isEmpty() && secrets.stream().anyMatch(it -> words.stream().allMatch(it::contains)));
+                        .filter(form -> !form.matches(
+                                "v?[\\d./]+")) // no template escapes a version, and its digits are anywhere
+                        .map(form -> WORD.matcher(form)
+                                .results()
+                                .map(MatchResult::group)
+                                .toList())
+                        .anyMatch(words -> !words.isEmpty()
+                                && secrets.stream()
+                                        .anyMatch(it -> words.stream().allMatch(it::contains)));
     }
 }

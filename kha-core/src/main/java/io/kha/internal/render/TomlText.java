@@ -34,7 +34,8 @@ public record TomlText(String text) {
         return PART.matcher(name)
                 .results()
                 .map(MatchResult::group)
-                .map(part -> part.startsWith("\"") || part.startsWith("'") ? part.substring(1, part.length() - 1) : part)
+                .map(part ->
+                        part.startsWith("\"") || part.startsWith("'") ? part.substring(1, part.length() - 1) : part)
                 .toList();
     }
 

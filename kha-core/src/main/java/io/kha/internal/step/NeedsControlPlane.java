@@ -15,7 +15,9 @@ public interface NeedsControlPlane {
     }
 
     static boolean isOfEndpoint(Check check, Finding finding) {
-        return check instanceof NeedsControlPlane own && check.id().equals(finding.check()) && own.isOfEndpoint(finding);
+        return check instanceof NeedsControlPlane own
+                && check.id().equals(finding.check())
+                && own.isOfEndpoint(finding);
     }
 
     static boolean is(Check check) {

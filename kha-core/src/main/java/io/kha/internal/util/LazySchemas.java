@@ -53,7 +53,9 @@ public final class LazySchemas {
         }
         var trees = marks.isEmpty() ? List.<JsonNode>of() : parser.apply(rest + text.substring(done));
         var parents = parents(trees);
-        if (marks.isEmpty() || !marks.equals(parents.stream().map(it -> it.path(KEY).asText()).toList())) {
+        if (marks.isEmpty()
+                || !marks.equals(
+                        parents.stream().map(it -> it.path(KEY).asText()).toList())) {
             return parser.apply(text);
         }
         var whole = new Whole(() -> parents(parser.apply(text)));
@@ -115,7 +117,8 @@ public final class LazySchemas {
                 public Set<Map.Entry<String, JsonNode>> entrySet() {
                     var all = Objects.requireNonNullElseGet(parsed.get(), parents);
                     if (all.size() <= index) {
-                        throw new KhaException("the schema of an add-on's CRD is too large or too deep to read: install that CRD without kha");
+                        throw new KhaException(
+                                "the schema of an add-on's CRD is too large or too deep to read: install that CRD without kha");
                     }
                     parsed = new SoftReference<>(all);
                     return all.get(index).path(KEY).properties();

@@ -59,7 +59,11 @@ public final class YamlText extends StreamReader {
         for (int left = length; left > 0 && index < text.length(); left--) {
             char c = (char) peek();
             index++;
-            if (c == '\n' || c == '\u0085' || c == '\u2028' || c == '\u2029' || (c == '\r' && index < text.length() && peek() != '\n')) {
+            if (c == '\n'
+                    || c == '\u0085'
+                    || c == '\u2028'
+                    || c == '\u2029'
+                    || (c == '\r' && index < text.length() && peek() != '\n')) {
                 line++;
                 column = 0;
             } else if (c != '\ufeff' && !Character.isLowSurrogate(c)) {

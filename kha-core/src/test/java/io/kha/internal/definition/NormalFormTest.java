@@ -71,7 +71,8 @@ class NormalFormTest {
     void aFormThatWasRecordedWithItsValuesIsTheSame_andOtherSettingsStayAsTheyAre() throws IOException {
         var file = Files.writeString(
                 folder.resolve("cluster.yaml"),
-                BASE + "system: {files: {/etc/a: {text: \"a\\n\", mode: '0640'}, /etc/b: {text: 'y'}, /etc/c: {text: '1e3'}}}\n"
+                BASE
+                        + "system: {files: {/etc/a: {text: \"a\\n\", mode: '0640'}, /etc/b: {text: 'y'}, /etc/c: {text: '1e3'}}}\n"
                         + CHART + "{to: Zq7vX2mK, replicas: 2, share: 0.5}}]}");
         var form = NormalForm.of(Definition.read(file), Inventory.EMPTY);
         var whole = DefinitionFiles.of(file).toYaml();
@@ -81,7 +82,8 @@ class NormalFormTest {
 
     @Test
     void aHiddenValueIsToldBesideAVisibleOne_alsoAfterAnEarlierRelease() {
-        Function<String, NormalForm> of = values -> NormalForm.of(Definition.parse(BASE + CHART + values + "}]}"), Inventory.EMPTY);
+        Function<String, NormalForm> of =
+                values -> NormalForm.of(Definition.parse(BASE + CHART + values + "}]}"), Inventory.EMPTY);
         var form = of.apply("{pods: 1, to: a}");
         var both = of.apply("{pods: 2, to: b}");
         assertEquals(1, Edits.between(form, of.apply("{pods: 2, to: a}")).size());

@@ -12,9 +12,14 @@ class ReleaseWorkloadsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aPausedDeploymentIsNotWaitedFor(boolean paused) {
-        var wait = ReleaseWorkloads.await(Chart.of("shop", Path.of("shop")).namespace("web"), "Deployment", "/apis/apps/v1/deployments");
-        var live = YamlTrees.ifReadable("{spec: {paused: " + paused
-                + "}, metadata: {annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: web}}}");
-        assertEquals(paused, ReleaseWorkloads.lacking(wait, live.stream(), (kind, it) -> false).isEmpty());
+        var wait = ReleaseWorkloads.await(
+                Chart.of("shop", Path.of("shop")).namespace("web"), "Deployment", "/apis/apps/v1/deployments");
+        var live = YamlTrees.ifReadable(
+                "{spec: {paused: " + paused
+                        + "}, metadata: {annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: web}}}");
+        assertEquals(
+                paused,
+                ReleaseWorkloads.lacking(wait, live.stream(), (kind, it) -> false)
+                        .isEmpty());
     }
 }

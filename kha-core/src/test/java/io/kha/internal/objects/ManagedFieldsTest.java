@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class ManagedFieldsTest {
     @Test
     void anItemThatNamesItsWholeKeyGoesBeforeOneThatLeavesAPartToItsDefault() {
-        var routes = new Doc(YamlTrees.read("[{host: a, to: 1}, {host: a, zone: east, to: 2}]").get(0));
+        var routes = new Doc(YamlTrees.read("[{host: a, to: 1}, {host: a, zone: east, to: 2}]")
+                .get(0));
         assertEquals(
                 "2",
                 ManagedFields.at(routes, List.of("k:{\"host\":\"a\",\"zone\":\"east\"}", "f:to"))

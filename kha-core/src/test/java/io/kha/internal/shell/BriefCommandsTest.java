@@ -28,7 +28,9 @@ class BriefCommandsTest {
     private List<CommandAnswer> answers(List<String> shell, Read<?>... reads) throws Exception {
         try (var c = new ShellConnection(Shells.host(shell), Elevation.NONE, folder + "/state")) {
             var answers = c.execute(Batch.reading(List.of(reads)), Watch.NONE).answers();
-            return Stream.of(reads).map(read -> (CommandAnswer) answers.get(read)).toList();
+            return Stream.of(reads)
+                    .map(read -> (CommandAnswer) answers.get(read))
+                    .toList();
         }
     }
 

@@ -35,12 +35,14 @@ class LazySchemasTest {
         assertFalse(whole.isEmpty());
         assertEquals(whole, LazySchemas.yaml(text));
         assertEquals(whole.toString(), LazySchemas.yaml(text).toString());
-        whole.forEach(tree -> assertEquals(tree, LazySchemas.json(tree.toString(), JsonTrees::orMissing).deepCopy()));
+        whole.forEach(tree -> assertEquals(
+                tree, LazySchemas.json(tree.toString(), JsonTrees::orMissing).deepCopy()));
     }
 
     @Test
     void aSchemaIsNotParsedUntilItIsUsed() {
-        var yaml = LazySchemas.yaml("s:\n  openAPIV3Schema:\n    a: [\nname: x\n").get(0);
+        var yaml =
+                LazySchemas.yaml("s:\n  openAPIV3Schema:\n    a: [\nname: x\n").get(0);
         var json = LazySchemas.json("{\"openAPIV3Schema\":{[},\"name\":\"x\"}", JsonTrees::orMissing);
         assertEquals("x", yaml.path("name").asText());
         assertEquals("x", json.path("name").asText());

@@ -163,7 +163,8 @@ public final class AddonRecipe {
         var first = AllAddons.beforeNodes(cluster);
         return Stream.of(
                         first.stream()
-                                .flatMap(addon -> steps(addon, api).skip(making(addon)).limit(1)),
+                                .flatMap(addon ->
+                                        steps(addon, api).skip(making(addon)).limit(1)),
                         ofNetwork.stream().limit(1),
                         first.stream().flatMap(addon -> steps(addon, api).skip(making(addon) + 1L)),
                         ofNetwork.stream().skip(1),

@@ -72,7 +72,8 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
         }
         return impossible(rendering.get(), now)
                 .or(() -> ChartKinds.refusal(rendering.get(), before.get(), now))
-                .or(() -> stop(Lists.concat(FleetCache.forRun(fleet, ChartInstalled.class, () -> unnamedOfAll(fleet)), unnamed(fleet))));
+                .or(() -> stop(Lists.concat(
+                        FleetCache.forRun(fleet, ChartInstalled.class, () -> unnamedOfAll(fleet)), unnamed(fleet))));
     }
 
     /** What the API would refuse now. A hook may delete or migrate it first, and then only Helm can tell. */
@@ -81,8 +82,10 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
             return Optional.empty();
         }
         var api = now.seen(Fleet.API);
-        var objects = LiveObjects.together(ChartObjects.compared(chart, rendering.objects(), now).entrySet(),
-                it -> it.getValue().dryRun().flatMap(run -> run.refusal(chart.name(), it.getKey().toString(), api)));
+        var objects = LiveObjects.together(
+                ChartObjects.compared(chart, rendering.objects(), now).entrySet(), it -> it.getValue()
+                        .dryRun()
+                        .flatMap(run -> run.refusal(chart.name(), it.getKey().toString(), api)));
         var crds = ChartKinds.all(rendering, now).stream().map(it -> it.refusal(chart.name(), "chart"));
         return Stream.concat(objects.stream(), crds).flatMap(Optional::stream).findFirst();
     }
@@ -94,21 +97,31 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
                 .filter(each -> Rendering.of(each, Rendering.Mode.CLIENT, now).isPresent() && !restoring)
                 .toList();
         return LiveObjects.together(rendered, each -> Known.asked(() -> new ChartInstalled(each, false).unnamed(fleet)))
-                .stream().flatMap(lost -> lost.orElse(List.of()).stream()).toList();
+                .stream()
+                .flatMap(lost -> lost.orElse(List.of()).stream())
+                .toList();
     }
 
     private List<Loss> unnamed(Fleet fleet) {
         var losses = lost(PlannedFleet.advisory(fleet));
-        var named = FleetCache.applied(fleet).map(Plan::destroys).orElse(losses).stream().map(it -> it.kind() + it.name()).collect(Collectors.toSet());
-        return losses.stream().filter(it -> !named.contains(it.kind() + it.name())).toList();
+        var named = FleetCache.applied(fleet).map(Plan::destroys).orElse(losses).stream()
+                .map(it -> it.kind() + it.name())
+                .collect(Collectors.toSet());
+        return losses.stream()
+                .filter(it -> !named.contains(it.kind() + it.name()))
+                .toList();
     }
 
     private Optional<Decision> stop(List<Loss> unnamed) {
         var names = new LinkedHashMap<String, String>();
         unnamed.stream().distinct().forEach(it -> names.merge(it.what(), it.name(), (a, b) -> a + ", " + b));
-        var what = "Helm has not run for the chart " + chart.name() + ", because the add-ons would lose what the plan did not name: "
-                + names.entrySet().stream().map(it -> it.getValue() + " (" + it.getKey() + ")").collect(Collectors.joining("; "));
-        var remedy = "check that the charts and their values are whole; if they are, plan again: the new plan lists this among what it destroys";
+        var what = "Helm has not run for the chart " + chart.name()
+                + ", because the add-ons would lose what the plan did not name: "
+                + names.entrySet().stream()
+                        .map(it -> it.getValue() + " (" + it.getKey() + ")")
+                        .collect(Collectors.joining("; "));
+        var remedy =
+                "check that the charts and their values are whole; if they are, plan again: the new plan lists this among what it destroys";
         return unnamed.isEmpty() ? Optional.empty() : Optional.of(Decision.refused("addons", what, remedy));
     }
 
@@ -169,7 +182,9 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
         var found = deployed.stream().flatMap(revision -> revision.objectsBeforeKha(PlannedFleet.advisory(fleet)));
         var prepared = Lists.concat(Helm.objects("delete", hooks), Helm.objects("keep", data, found.toList()));
         var values = ChartState.deployed(revisions).isEmpty() ? ChartState.values(chart, fleet) : "";
-        return Decision.change(reason + unknown.orElse("") + details(PlannedFleet.advisory(fleet)) + values, Lists.concat(prepared, installed(seen, fleet)));
+        return Decision.change(
+                reason + unknown.orElse("") + details(PlannedFleet.advisory(fleet)) + values,
+                Lists.concat(prepared, installed(seen, fleet)));
     }
 
     /** The objects that an upgrade changes, if it is rendered, and its hooks. */
@@ -180,7 +195,8 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
             rendering.ifPresent(it -> lines.addAll(it.changes(before, now)));
             var hooks = Rendering.hooks(rendering.map(it -> it.hooks().stream()).orElseGet(before::hooks), "-upgrade");
             if (!hooks.isEmpty()) {
-                lines.add("kha cannot tell what its upgrade hooks do" + (rendering.isPresent() ? ": " : "; the last revision has ") + Lists.few(hooks));
+                lines.add("kha cannot tell what its upgrade hooks do"
+                        + (rendering.isPresent() ? ": " : "; the last revision has ") + Lists.few(hooks));
             }
         });
         return lines.stream().map(line -> Shown.BREAK + Shown.reason(line)).collect(Collectors.joining());
@@ -196,7 +212,9 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
             }
             var restored = release.why() == UnknownRead.Why.UNSETTLED; // otherwise there is no cluster yet
             var prepared = restored ? List.<Op>of(Helm.anyObjects("delete"), Helm.anyObjects("keep")) : List.<Op>of();
-            return Decision.change("decided during the apply" + ChartState.values(chart, fleet), Lists.concat(prepared, installed(seen, fleet)));
+            return Decision.change(
+                    "decided during the apply" + ChartState.values(chart, fleet),
+                    Lists.concat(prepared, installed(seen, fleet)));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.internal.objects.CrdChange;
@@ -41,17 +40,23 @@ final class ChartKinds {
     static List<String> differences(Chart chart, Revision last, Fleet fleet) {
         var own = own(chart, last.definitionDocuments(), fleet);
         LiveObjects.together(own, CrdChange::changesVersions);
-        return own.stream().filter(CrdChange::changesVersions).map(it -> "the CRD " + it.name() + " is not the chart's").toList();
+        return own.stream()
+                .filter(CrdChange::changesVersions)
+                .map(it -> "the CRD " + it.name() + " is not the chart's")
+                .toList();
     }
 
     /** Those that kha writes before Helm runs. */
     private static List<CrdChange> outdated(Rendering rendering, Fleet fleet) {
-        return own(rendering.chart(), rendering.definitions().stream(), fleet).stream().filter(CrdChange::seemsToDiffer).toList();
+        return own(rendering.chart(), rendering.definitions().stream(), fleet).stream()
+                .filter(CrdChange::seemsToDiffer)
+                .toList();
     }
 
     /** The same with those of the templates, which Helm writes. */
     static List<CrdChange> all(Rendering rendering, Fleet now) {
-        return Lists.concat(outdated(rendering, now), CrdChange.of(rendering.objects().values().stream(), now.seen(Fleet.API)));
+        return Lists.concat(
+                outdated(rendering, now), CrdChange.of(rendering.objects().values().stream(), now.seen(Fleet.API)));
     }
 
     private static boolean isHelms(JsonNode live) {
@@ -65,15 +70,17 @@ final class ChartKinds {
         var releases = FleetCache.get(now, ChartKinds.class, () -> Revision.in(now, Revision.ALL).stream()
                 .flatMap(revision -> revision.definitions().map(it -> Map.entry(it.name(), revision)))
                 .collect(Collectors.groupingBy(Map.Entry::getKey)));
-        return releases.getOrDefault(crd.name(), List.of()).stream().anyMatch(it -> !it.getValue().isOf(chart));
+        return releases.getOrDefault(crd.name(), List.of()).stream()
+                .anyMatch(it -> !it.getValue().isOf(chart));
     }
 
     /** Refuses a CRD that the API would not take, or without a version in which Helm has to read the release's objects. */
     static Optional<Decision> refusal(Rendering rendering, Revision before, Fleet now) {
         var refusals = LiveObjects.together(outdated(rendering, now), crd -> crd.dryRun()
-                .flatMap(run -> run.failure(crd.api())
-                        .or(() -> before.objects().filter(crd::strands).findFirst()
-                                .map(it -> "it no longer serves " + it.apiVersion() + ", which the installed release uses")))
+                .flatMap(run -> run.failure(crd.api()).or(() -> before.objects()
+                        .filter(crd::strands)
+                        .findFirst()
+                        .map(it -> "it no longer serves " + it.apiVersion() + ", which the installed release uses")))
                 .map(why -> crd.refused(before.name(), "chart", why)));
         return refusals.stream().flatMap(Optional::stream).findFirst();
     }

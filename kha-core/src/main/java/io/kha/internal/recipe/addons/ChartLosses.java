@@ -66,7 +66,8 @@ final class ChartLosses {
                 .map(Revision::byObject));
         before.ifPresent(revision -> losses.addAll(byHand(chart, revision, known, step, now)));
         var crds = rendering.map(it -> ChartKinds.all(it, now)).orElse(List.of());
-        LiveObjects.together(crds, it -> it.losses("the chart " + chart.name(), step)).forEach(losses::addAll);
+        LiveObjects.together(crds, it -> it.losses("the chart " + chart.name(), step))
+                .forEach(losses::addAll);
         if (known.isEmpty()) {
             return losses;
         }
@@ -76,9 +77,12 @@ final class ChartLosses {
             var going =
                     ObjectName.live(ObjectName.without(before.get().objects().toList(), staying, now), now);
             going.values().removeIf(Helm::keeps);
-            if (!going.isEmpty() && rendering.filter(it -> it.mode() == Rendering.Mode.EARLY).isPresent()) {
+            if (!going.isEmpty()
+                    && rendering.filter(it -> it.mode() == Rendering.Mode.EARLY).isPresent()) {
                 // What moves into another chart may not be marked as kept yet.
-                var moving = FleetCache.get(now, Move.class, () -> Move.all(now)).stream().map(Move::object).toList();
+                var moving = FleetCache.get(now, Move.class, () -> Move.all(now)).stream()
+                        .map(Move::object)
+                        .toList();
                 going.keySet().removeAll(ObjectName.among(going.keySet(), moving, now));
             }
             var what = "deleted, because the chart " + chart.name() + " no longer gives it";
@@ -104,7 +108,8 @@ final class ChartLosses {
         ObjectName.live(sets, now).forEach((object, live) -> {
             var wanted = Objects.requireNonNull(given.get(object));
             var old = earlier.getOrDefault(object, wanted); // Helm removes a field that only this one has
-            losses.addAll(deletion.scaledAway(live, wanted, field -> old.at(field).isValueNode()));
+            losses.addAll(
+                    deletion.scaledAway(live, wanted, field -> old.at(field).isValueNode()));
         });
         return losses;
     }
@@ -116,7 +121,13 @@ final class ChartLosses {
         given.ifPresent(objects -> {
             var earlier = Map.copyOf(fields);
             fields.clear();
-            LiveObjects.together(ChartObjects.compared(chart, objects, now).entrySet(), it -> Map.entry(it.getKey(), it.getValue().overwritten(earlier.getOrDefault(it.getKey(), List.of()), now.seen(Fleet.API))))
+            LiveObjects.together(
+                            ChartObjects.compared(chart, objects, now).entrySet(),
+                            it -> Map.entry(
+                                    it.getKey(),
+                                    it.getValue()
+                                            .overwritten(
+                                                    earlier.getOrDefault(it.getKey(), List.of()), now.seen(Fleet.API))))
                     .forEach(it -> fields.put(it.getKey(), it.getValue()));
         });
         var unless = given.isPresent() ? "" : "the chart now gives the same";

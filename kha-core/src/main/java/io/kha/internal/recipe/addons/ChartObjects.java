@@ -95,7 +95,8 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        // A plan shows what an upgrade may leave, in custom resources and in Secrets. The chart's step names the losses.
+        // A plan shows what an upgrade may leave, in custom resources and in Secrets. The chart's step names the
+        // losses.
         boolean due = ChartState.upgraded(chart, fleet).isPresent();
         var now = PlannedFleet.advisory(fleet);
         var api = now.seen(Fleet.API);

@@ -65,7 +65,8 @@ final class ChartReady extends NamedStep {
         var api = PlannedFleet.advisory(fleet).seen(Fleet.API);
         return ParseCache.get(api, List.of(Workloads.class, list), api.get(list), answer -> {
             var all = new LiveObjects(api).items(list);
-            return new Workloads(Lists.grouped(all, ObjectConditions::name).keySet(), Lists.grouped(all, Helm::release));
+            return new Workloads(
+                    Lists.grouped(all, ObjectConditions::name).keySet(), Lists.grouped(all, Helm::release));
         });
     }
 
@@ -75,7 +76,9 @@ final class ChartReady extends NamedStep {
     static List<ObjectName> missing(Revision revision, Fleet fleet) {
         return revision.objects()
                 .filter(object -> object.apiVersion().equals("apps/v1") && KINDS.contains(object.kind()))
-                .filter(object -> !workloads(fleet, list(object.kind())).names().contains(object.namespace() + "/" + object.name()))
+                .filter(object -> !workloads(fleet, list(object.kind()))
+                        .names()
+                        .contains(object.namespace() + "/" + object.name()))
                 .toList();
     }
 
@@ -94,7 +97,10 @@ final class ChartReady extends NamedStep {
         return waits.stream()
                 .map(wait -> ReleaseWorkloads.lacking(
                         wait,
-                        workloads(fleet, new Read.Api(wait.path())).byRelease().getOrDefault(release, List.of()).stream(),
+                        workloads(fleet, new Read.Api(wait.path()))
+                                .byRelease()
+                                .getOrDefault(release, List.of())
+                                .stream(),
                         new RepairExcuse(wait, RepairWaits.answers(fleet))::covers))
                 .flatMap(List::stream)
                 .toList();

@@ -22,7 +22,11 @@ final class ChartRendered extends FixedReadsStep implements MaintenanceStep {
     private final Chart chart;
 
     ChartRendered(Chart chart) {
-        super(StepId.CHART_RENDERED, chart.name(), "the objects of the chart " + chart.name() + " are known", Rendering.reads(chart));
+        super(
+                StepId.CHART_RENDERED,
+                chart.name(),
+                "the objects of the chart " + chart.name() + " are known",
+                Rendering.reads(chart));
         this.chart = chart;
     }
 

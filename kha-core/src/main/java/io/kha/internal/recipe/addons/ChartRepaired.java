@@ -35,7 +35,11 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
     private final Chart chart;
 
     ChartRepaired(Chart chart) {
-        super(StepId.CHART_REPAIRED, chart.name(), "no object of the chart " + chart.name() + " is missing", Rendering.reads(chart));
+        super(
+                StepId.CHART_REPAIRED,
+                chart.name(),
+                "no object of the chart " + chart.name() + " is missing",
+                Rendering.reads(chart));
         this.chart = chart;
     }
 
@@ -50,7 +54,8 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
     /** Jobs and pods end, and may be deleted then. */
     private static List<ObjectName> missing(Revision revision, Fleet now) {
         var crds = revision.definitions().filter(ObjectName::isCrd);
-        var lasting = Stream.concat(crds, revision.objects()).filter(it -> !it.kind().matches("Job|Pod|"));
+        var lasting =
+                Stream.concat(crds, revision.objects()).filter(it -> !it.kind().matches("Job|Pod|"));
         return new LiveObjects(now.seen(Fleet.API)).missing(lasting.distinct().toList());
     }
 
@@ -58,7 +63,9 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
         var missing = missing(chart, fleet);
         var served = ObjectName.paths(missing, PlannedFleet.advisory(fleet));
         return missing.stream()
-                .map(it -> served.containsKey(it) ? Kinds.name(it.kind(), served.get(it).path()) + " is missing" : it + " is missing, and so is its CRD")
+                .map(it -> served.containsKey(it)
+                        ? Kinds.name(it.kind(), served.get(it).path()) + " is missing"
+                        : it + " is missing, and so is its CRD")
                 .map(Shown::plain)
                 .toList();
     }
@@ -67,20 +74,31 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var missing = Helm.runsOn(seen.host(), fleet) ? missing(chart, fleet) : List.<ObjectName>of();
         int served = ObjectName.paths(missing, PlannedFleet.advisory(fleet)).size();
-        // A rendering shows that the chart's own CRDs were made. The rest is left to the next plan, so that later add-ons can bring theirs.
-        if (missing.isEmpty() || (served == 0 && Rendering.of(chart, Rendering.Mode.TRY, fleet).isPresent())) {
+        // A rendering shows that the chart's own CRDs were made. The rest is left to the next plan, so that later
+        // add-ons can bring theirs.
+        if (missing.isEmpty()
+                || (served == 0
+                        && Rendering.of(chart, Rendering.Mode.TRY, fleet).isPresent())) {
             return Decision.satisfied();
         }
         var revision = ChartObjects.settled(chart, fleet).orElseThrow();
         var given = ObjectName.index(revision.definitionDocuments(), chart.namespace());
         var templates = revision.byObject();
         var documents = missing.stream()
-                .map(it -> templates.containsKey(it) ? marked(it, templates.get(it)) : Objects.requireNonNull(given.get(it)))
+                .map(it -> templates.containsKey(it)
+                        ? marked(it, templates.get(it))
+                        : Objects.requireNonNull(given.get(it)))
                 .toList();
         var ops = new ArrayList<Op>(served == missing.size() ? List.of() : Rendering.ops(chart, "kinds", seen, fleet));
         ops.add(new Op.MakeDirectory(Helm.FOLDER, "0700", NeededOps.ROOT));
-        ops.add(Helm.documents(Helm.FOLDER + "/missing.yaml", "as Helm has recorded them", documents, text -> Content.of(Secret.of(text)), fleet));
-        ops.add(HostScript.of("helm-repair", chart.name()).attached(Duration.ofMinutes(5), Helm.disturbed(chart, fleet)));
+        ops.add(Helm.documents(
+                Helm.FOLDER + "/missing.yaml",
+                "as Helm has recorded them",
+                documents,
+                text -> Content.of(Secret.of(text)),
+                fleet));
+        ops.add(HostScript.of("helm-repair", chart.name())
+                .attached(Duration.ofMinutes(5), Helm.disturbed(chart, fleet)));
         return Decision.change(String.join(Shown.BREAK, lines(chart, fleet)), ops);
     }
 

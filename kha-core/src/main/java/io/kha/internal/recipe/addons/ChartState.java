@@ -112,10 +112,16 @@ final class ChartState {
         if (last.get().isUnfinished()) {
             reasons.add("the installation has not ended");
         }
-        deployed(revisions).ifPresent(deployed -> reasons.addAll(FleetCache.get(
-                fleet, List.of(ChartState.class, deployed, withValues), () -> changes(deployed, chart, fleet, withValues))));
+        deployed(revisions)
+                .ifPresent(deployed -> reasons.addAll(FleetCache.get(
+                        fleet,
+                        List.of(ChartState.class, deployed, withValues),
+                        () -> changes(deployed, chart, fleet, withValues))));
         if (reasons.isEmpty()) {
-            reasons.addAll(FleetCache.get(fleet, List.of(ChartKinds.class, chart.name()), () -> ChartKinds.differences(chart, last.get(), fleet)));
+            reasons.addAll(FleetCache.get(
+                    fleet,
+                    List.of(ChartKinds.class, chart.name()),
+                    () -> ChartKinds.differences(chart, last.get(), fleet)));
         }
         return Optional.of(String.join("; ", reasons)).filter(words -> !words.isEmpty());
     }
@@ -157,9 +163,12 @@ final class ChartState {
         var is = shown(wanted);
         var lines = keys.stream()
                 .map(key -> Shown.plain(key)
-                        + (withValues ? ": " + was.getOrDefault(key, UNSET) + " -> " + is.getOrDefault(key, UNSET) : ""))
+                        + (withValues
+                                ? ": " + was.getOrDefault(key, UNSET) + " -> " + is.getOrDefault(key, UNSET)
+                                : ""))
                 .toList();
-        return Lists.with(reasons, "values change: " + (withValues ? String.join(Shown.BREAK, lines) : Lists.few(lines)));
+        return Lists.with(
+                reasons, "values change: " + (withValues ? String.join(Shown.BREAK, lines) : Lists.few(lines)));
     }
 
     /** The values of an installation, as further lines of its reason. */

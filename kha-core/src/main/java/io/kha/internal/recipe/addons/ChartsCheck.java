@@ -85,9 +85,10 @@ public final class ChartsCheck extends NamedCheck {
 
     /** Each chart's objects and kinds take three rounds of reads, which all of them share. */
     private static void askTogether(Fleet fleet) {
-        var parts = Charts.of(fleet.cluster()).stream().flatMap(chart -> Stream.<Supplier<Object>>of(
-                () -> ChartRepaired.lines(chart, fleet),
-                () -> ChartState.deployed(Revision.of(chart, fleet)).map(it -> ChartObjects.changes(chart, it, fleet))));
+        var parts = Charts.of(fleet.cluster()).stream()
+                .flatMap(chart -> Stream.<Supplier<Object>>of(
+                        () -> ChartRepaired.lines(chart, fleet), () -> ChartState.deployed(Revision.of(chart, fleet))
+                                .map(it -> ChartObjects.changes(chart, it, fleet))));
         LiveObjects.together(parts.toList(), Known::asked); // the findings tell of reads that fail
     }
 

@@ -72,7 +72,8 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
     static Map<ObjectName, JsonNode> going(Revision last, Fleet fleet) {
         var now = PlannedFleet.advisory(fleet);
         var moving = FleetCache.get(fleet, Move.class, () -> Move.all(fleet));
-        var staying = Stream.concat(ChartLosses.spared(last, now), moving.stream().map(Move::object));
+        var staying =
+                Stream.concat(ChartLosses.spared(last, now), moving.stream().map(Move::object));
         var going = ObjectName.live(ObjectName.without(last.objects().toList(), staying.toList(), now), now);
         var owners = List.of("/", last.toString());
         boolean purged = Purge.includes(last.name(), fleet);
@@ -139,7 +140,8 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
         // A release's own namespace comes last, because it has the record.
         // One by one, because a StatefulSet's claims are no longer found once they are deleted.
         Purge.ofCharts(fleet).keySet().stream()
-                .sorted(Comparator.comparing(Turn::of).thenComparing(it -> it.name().equals(it.namespace())))
+                .sorted(Comparator.comparing(Turn::of)
+                        .thenComparing(it -> it.name().equals(it.namespace())))
                 .forEach(object -> ops.addAll(Helm.objects("delete", Stream.of(object))));
         return Decision.of(
                 "the definition no longer has "
@@ -181,12 +183,15 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
             deleted.putAll(going);
             var reason = "because the release " + last.name() + " is uninstalled, unless it moves to another chart";
             var unmarked = reason + "; it has lost Helm's annotations, so a Helm after 4.2 may leave it";
-            going.forEach((object, live) -> reasons.put(object, Helm.release(live).equals("/") ? unmarked : reason));
+            going.forEach(
+                    (object, live) -> reasons.put(object, Helm.release(live).equals("/") ? unmarked : reason));
         }
         var purged = Purge.ofCharts(fleet);
         deleted.putAll(ObjectName.live(purged.keySet(), fleet));
         losses.addAll(new Deletion(fleet.seen(Fleet.API), id())
-                .losses(deleted, it -> reasons.getOrDefault(it, "because the add-on " + purged.get(it) + " is purged")));
+                .losses(
+                        deleted,
+                        it -> reasons.getOrDefault(it, "because the add-on " + purged.get(it) + " is purged")));
         return losses;
     }
 

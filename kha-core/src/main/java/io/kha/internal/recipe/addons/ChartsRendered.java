@@ -36,7 +36,8 @@ final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
         Move.rendering(now).map(mode -> inRestore ? Rendering.Mode.TRY : mode).ifPresent(mode -> {
             for (var chart : ChartState.due(now)) {
                 if (Rendering.of(chart, mode, fleet).isEmpty()) {
-                    boolean early = !inRestore && ChartState.upgraded(chart, now).isPresent();
+                    boolean early =
+                            !inRestore && ChartState.upgraded(chart, now).isPresent();
                     ops.addAll(Rendering.ops(chart, mode.word() + (early ? "-early" : ""), seen, fleet));
                 }
             }

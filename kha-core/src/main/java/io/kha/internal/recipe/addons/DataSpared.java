@@ -65,13 +65,18 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
                     "kha cannot tell which data would be deleted, because " + unreadable.get(),
                     "correct the chart and apply it first; or keep that add-on and purge nothing, or uninstall it with Helm");
         }
-        var stranded = LiveObjects.together(ChartsRemoved.dropped(fleet), last -> stranded(last, PlannedFleet.advisory(fleet)));
+        var stranded = LiveObjects.together(
+                ChartsRemoved.dropped(fleet), last -> stranded(last, PlannedFleet.advisory(fleet)));
         var later = new Content.Later("known when the charts are rendered");
         var ops = LiveObjects.together(
                 ChartsRemoved.dropped(fleet),
                 last -> open ? Optional.of(last.sparing(later, fleet)) : sparing(last, fleet));
-        return stranded.stream().flatMap(Optional::stream).findFirst()
-                .orElse(Decision.of("Helm would delete them", ops.stream().flatMap(Optional::stream).toList()));
+        return stranded.stream()
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElse(Decision.of(
+                        "Helm would delete them",
+                        ops.stream().flatMap(Optional::stream).toList()));
     }
 
     /** Manifests go before charts, so their operator could not finalize the custom resources that wait for a chart's hook. */
@@ -81,10 +86,13 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
         }
         var going = ChartsRemoved.going(last, now);
         going.values().removeIf(live -> live.at("/metadata/finalizers").isEmpty());
-        var crds = ObjectName.paths(going.keySet(), now).values().stream().map(it -> Kinds.definition(it.path())).toList();
+        var crds = ObjectName.paths(going.keySet(), now).values().stream()
+                .map(it -> Kinds.definition(it.path()))
+                .toList();
         var noted = FoundAddons.objects(now.seen(Fleet.API)).toList();
         var staying = ObjectName.among(noted.stream().map(Installed::object).toList(), Purge.objects(now), now);
-        var dropped = noted.stream().filter(it -> !staying.contains(it.object())).toList();
+        var dropped =
+                noted.stream().filter(it -> !staying.contains(it.object())).toList();
         return dropped.stream()
                 .filter(it -> it.holdsData() && crds.contains(it.object().name()))
                 .map(Installed::addon)
@@ -92,7 +100,9 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
                 .findFirst()
                 .map(addon -> Decision.refused(
                         "addons",
-                        "the chart " + last.name() + " has a pre-delete hook, so its custom resources would outlive their operator in " + addon,
+                        "the chart " + last.name()
+                                + " has a pre-delete hook, so its custom resources would outlive their operator in "
+                                + addon,
                         "leave " + addon + " as it was for this apply, and drop it in the next one"));
     }
 
@@ -104,7 +114,9 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
         spared.removeAll(ChartsRemoved.going(last, fleet).keySet());
         ChartLosses.spared(last, now).forEach(spared::add);
         var served = ObjectName.paths(objects, now);
-        var purged = Purge.crdsOfManifests(now).keySet().stream().map(ObjectName::name).toList();
+        var purged = Purge.crdsOfManifests(now).keySet().stream()
+                .map(ObjectName::name)
+                .toList();
         served.values().removeIf(read -> purged.contains(Kinds.definition(read.path())));
         return last.sparing(object -> spared.contains(object) || !served.containsKey(object), fleet);
     }

@@ -23,13 +23,15 @@ final class DroppedValues {
         var wanted = ChartValues.of(chart, now.cluster());
         var lost = keys.stream()
                 .filter(key -> ChartValues.at(wanted, key).isMissingNode()
-                        || (ChartValues.isSet(ChartValues.at(before.get().values(), key)) && !ChartValues.isSet(ChartValues.at(wanted, key))))
+                        || (ChartValues.isSet(ChartValues.at(before.get().values(), key))
+                                && !ChartValues.isSet(ChartValues.at(wanted, key))))
                 .map(Shown::plain)
                 .toList();
         var what = (emptied
                         ? "the file of values has none, so the release loses "
                         : "the definition drops the secret value of ")
-                + Lists.few(lost) + (emptied ? "; the chart's defaults apply instead" : "; it becomes empty, or the chart's default");
+                + Lists.few(lost)
+                + (emptied ? "; the chart's defaults apply instead" : "; it becomes empty, or the chart's default");
         return lost.isEmpty() ? List.of() : List.of(ObjectName.release(chart).loss(Loss.OBJECT_DATA, step, what));
     }
 }

@@ -72,7 +72,8 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
     static Optional<String> objects(List<Revision> revisions, Fleet fleet) {
         var last = Revision.last(revisions)
                 .filter(it -> it.status().matches("failed|pending-.*")
-                        || (it.is("uninstalling") && Charts.of(fleet.cluster()).stream().anyMatch(it::isOf)));
+                        || (it.is("uninstalling")
+                                && Charts.of(fleet.cluster()).stream().anyMatch(it::isOf)));
         if (last.isEmpty() || last.get().isBase()) {
             return last.map(Revision::manifest);
         }

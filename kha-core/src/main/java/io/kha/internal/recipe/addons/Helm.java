@@ -85,7 +85,8 @@ final class Helm {
     static Op documents(String file, String what, List<JsonNode> all, Function<String, Content> form, Fleet fleet) {
         var texts = all.stream().map(it -> "---\n" + ChartValues.json(it) + "\n");
         var cell = new Cells.Cell<>(file, what, making -> "");
-        return NeededOps.written(file, "0600", fleet.cells().content(cell, any -> form.apply(texts.collect(Collectors.joining()))));
+        return NeededOps.written(
+                file, "0600", fleet.cells().content(cell, any -> form.apply(texts.collect(Collectors.joining()))));
     }
 
     /** The release that an object belongs to, as {@code namespace/name}; only the slash if there is none. */

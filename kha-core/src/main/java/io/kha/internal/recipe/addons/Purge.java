@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 
 /** Holds the names in {@code purge} and {@code keep} against the add-ons that the cluster has. */
 public final class Purge {
-    private static final String LATE = ". A chart that was dropped without purge has left its PVCs, CRDs and namespace: delete them with kubectl";
+    private static final String LATE =
+            ". A chart that was dropped without purge has left its PVCs, CRDs and namespace: delete them with kubectl";
 
     private Purge() {}
 
@@ -66,8 +67,8 @@ public final class Purge {
                                     "addons." + key,
                                     "the cluster has no add-on " + name + "; it has "
                                             + (names.isEmpty() ? "none" : String.join(", ", names)),
-                                    "correct the name before you apply; if the add-on is gone, remove it from "
-                                            + key + (key.equals("purge") ? LATE : "")))));
+                                    "correct the name before you apply; if the add-on is gone, remove it from " + key
+                                            + (key.equals("purge") ? LATE : "")))));
         } catch (UnknownRead u) {
             warnings.add(Problem.warning(
                     "addons",
@@ -162,7 +163,8 @@ public final class Purge {
         return ParseCache.get(fleet.seen(Fleet.API), List.of(Purge.class, text, namespace), text, same -> {
             var documents = YamlTrees.ifReadable(text).stream().flatMap(ObjectName::unlisted);
             var all = ObjectName.index(documents, namespace);
-            all.replaceAll((name, document) -> name.isCrd() ? JSON.missingNode() : document); // large, and always spared
+            all.replaceAll(
+                    (name, document) -> name.isCrd() ? JSON.missingNode() : document); // large, and always spared
             if (!namespace.equals("default")) {
                 all.putIfAbsent(new ObjectName("v1", ObjectName.NAMESPACE, namespace, namespace), JSON.missingNode());
             }
@@ -182,7 +184,9 @@ public final class Purge {
     }
 
     static List<ObjectName> objects(Fleet fleet) {
-        return FleetCache.get(fleet, Purge.class, () -> manifests(fleet).stream().map(Map.Entry::getValue).toList());
+        return FleetCache.get(fleet, Purge.class, () -> manifests(fleet).stream()
+                .map(Map.Entry::getValue)
+                .toList());
     }
 
     /** Whether a namespace is an add-on's own, or has objects of its manifests. */

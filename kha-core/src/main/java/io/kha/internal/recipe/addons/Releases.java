@@ -90,23 +90,22 @@ public final class Releases {
 
     /** The objects of the revision that is deployed; none if there is no such revision. */
     public static Stream<JsonNode> objects(Chart chart, Fleet fleet) {
-        return ChartState.deployed(Revision.of(chart, fleet))
-                .or(() -> ChartState.upgraded(chart, fleet))
-                .stream()
+        return ChartState.deployed(Revision.of(chart, fleet)).or(() -> ChartState.upgraded(chart, fleet)).stream()
                 .flatMap(Revision::documents);
     }
 
     /** All objects and hooks of a release; empty unless it is deployed with the definition's chart and values. */
     public static Optional<Stream<JsonNode>> objectsIfAsDefined(Chart chart, Fleet fleet) {
         return ChartState.deployed(Revision.of(chart, fleet))
-                .filter(it -> ChartState.changes(it, chart, fleet).isEmpty() && it.unreadable().isEmpty())
+                .filter(it -> ChartState.changes(it, chart, fleet).isEmpty()
+                        && it.unreadable().isEmpty())
                 .map(it -> Stream.concat(it.documents(), it.hooks().flatMap(ObjectName::unlisted)));
     }
 
     /** When the deployed revision began, if the data of one of its ConfigMaps is not as in the revision before it. */
     public static Optional<Instant> lastChange(Chart chart, ObjectName config, Fleet fleet) {
-        Function<Revision, JsonNode> data =
-                it -> it.byObject().getOrDefault(config, MissingNode.getInstance()).path("data");
+        Function<Revision, JsonNode> data = it ->
+                it.byObject().getOrDefault(config, MissingNode.getInstance()).path("data");
         return ChartState.deployed(Revision.of(chart, fleet))
                 .filter(last -> last.previous(fleet)
                         .filter(before -> !data.apply(before).equals(data.apply(last)))

@@ -44,7 +44,13 @@ import java.util.zip.GZIPInputStream;
  * @param objects without hooks. Callers share them, and must not change them
  * @param definitions the documents in the folders {@code crds} of the chart and its subcharts. Only a rendering for an upgrade has them
  */
-record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List<JsonNode> hooks, List<JsonNode> definitions, Optional<String> unreadable) {
+record Rendering(
+        Mode mode,
+        Chart chart,
+        Map<ObjectName, JsonNode> objects,
+        List<JsonNode> hooks,
+        List<JsonNode> definitions,
+        Optional<String> unreadable) {
     /** Each is better than the one before. */
     enum Mode {
         /** As {@link #CLIENT}, but it may fail; a rendering with this mode has failed. */
@@ -92,7 +98,11 @@ record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List
             if (packed != null) {
                 var seen = fleet.seen(master);
                 var key = key(chart, ChartFiles.of(chart, seen, fleet), fleet);
-                var found = ParseCache.get(seen, List.of(Rendering.class, chart.name(), master), key + seen.get(file(chart)).sha256(), any -> parsed(unpacked(packed, chart, master), key, chart));
+                var found = ParseCache.get(
+                        seen,
+                        List.of(Rendering.class, chart.name(), master),
+                        key + seen.get(file(chart)).sha256(),
+                        any -> parsed(unpacked(packed, chart, master), key, chart));
                 if (found.isPresent() && found.get().mode.compareTo(least) >= 0) {
                     return found;
                 }
@@ -131,15 +141,23 @@ record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List
     }
 
     private static Optional<Rendering> parsed(String text, String key, Chart chart) {
-        var mode = Stream.of(Mode.values()).filter(it -> text.startsWith("# " + it.word() + " " + key)).findFirst();
+        var mode = Stream.of(Mode.values())
+                .filter(it -> text.startsWith("# " + it.word() + " " + key))
+                .findFirst();
         return mode.map(it -> {
             int kinds = text.indexOf(KINDS);
             var empty = new ArrayList<String>();
             var byHook = documents(text.substring(0, kinds), empty::add)
-                    .collect(Collectors.partitioningBy(document -> !document.at(HOOK).isMissingNode()));
+                    .collect(Collectors.partitioningBy(
+                            document -> !document.at(HOOK).isMissingNode()));
             var objects = byHook.getOrDefault(false, List.of()).stream().flatMap(ObjectName::unlisted);
-            return new Rendering(it, chart, ObjectName.index(objects, chart.namespace()), byHook.getOrDefault(true, List.of()),
-                    documents(text.substring(kinds), any -> {}).toList(), Revision.unreadable(empty.stream(), "the chart " + chart.name()));
+            return new Rendering(
+                    it,
+                    chart,
+                    ObjectName.index(objects, chart.namespace()),
+                    byHook.getOrDefault(true, List.of()),
+                    documents(text.substring(kinds), any -> {}).toList(),
+                    Revision.unreadable(empty.stream(), "the chart " + chart.name()));
         });
     }
 
@@ -169,12 +187,16 @@ record Rendering(Mode mode, Chart chart, Map<ObjectName, JsonNode> objects, List
         objects.forEach((object, given) -> {
             var old = earlier.get(object);
             if (!CrdChange.isCrd(given) && !given.equals(old)) {
-                lines.add(object + (old == null ? " is new" : object.kind().equals("Secret") ? " changes" : " changes " + fields(old, given)));
+                lines.add(object
+                        + (old == null
+                                ? " is new"
+                                : object.kind().equals("Secret") ? " changes" : " changes " + fields(old, given)));
             }
         });
         ChartKinds.all(this, now).stream()
                 .filter(CrdChange::seemsToDiffer)
-                .forEach(it -> lines.add(ObjectName.DEFINITION + "/" + it.name() + (it.live().isMissingNode() ? " is new" : " changes")));
+                .forEach(it -> lines.add(ObjectName.DEFINITION + "/" + it.name()
+                        + (it.live().isMissingNode() ? " is new" : " changes")));
         return lines;
     }
 

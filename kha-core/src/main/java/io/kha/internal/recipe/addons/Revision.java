@@ -76,10 +76,11 @@ final class Revision {
     /** The revisions in a list of Secrets, the oldest first. */
     static List<Revision> in(Fleet fleet, Read.Api list) {
         var api = fleet.seen(Fleet.API);
-        return ParseCache.get(api, List.of(Revision.class, list), api.get(list), any -> ApiLists.items(fleet, list).stream()
-                .map(secret -> new Revision(secret).orKnown(api))
-                .sorted(Comparator.comparingInt(Revision::number))
-                .toList());
+        return ParseCache.get(
+                api, List.of(Revision.class, list), api.get(list), any -> ApiLists.items(fleet, list).stream()
+                        .map(secret -> new Revision(secret).orKnown(api))
+                        .sorted(Comparator.comparingInt(Revision::number))
+                        .toList());
     }
 
     /** An unchanged record is not parsed again when its list is read again. A newer revision takes the place of the one that it supersedes. */
@@ -243,8 +244,7 @@ final class Revision {
     }
 
     private Stream<ObjectName> objectsIn(Stream<String> texts) {
-        return texts.flatMap(this::parsed)
-                .map(object -> ObjectName.of(object, namespace()));
+        return texts.flatMap(this::parsed).map(object -> ObjectName.of(object, namespace()));
     }
 
     private Stream<String> texts() {
@@ -304,7 +304,9 @@ final class Revision {
     /** Names the first document whose objects are unknown, and so are missing from all that this revision tells. */
     Optional<String> unreadable() {
         return unreadable(
-                Stream.of(texts(), definitionTexts(), blockingHookTexts()).flatMap(some -> some).filter(text -> parsed(text).findAny().isEmpty()),
+                Stream.of(texts(), definitionTexts(), blockingHookTexts())
+                        .flatMap(some -> some)
+                        .filter(text -> parsed(text).findAny().isEmpty()),
                 "the release " + name());
     }
 

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 final class NetworkObjects {
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    
     private NetworkObjects() {}
 
     /**

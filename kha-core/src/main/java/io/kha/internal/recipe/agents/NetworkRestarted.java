@@ -104,8 +104,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
     /** The ConfigMaps that a workload's pods read. None if it leaves the replacing of its pods to the user. */
     private static List<String> configMaps(JsonNode workload) {
         return Stream.of("configMap", "configMapRef", "configMapKeyRef")
-                .filter(any ->
-                        status(workload).replacesPods())
+                .filter(any -> status(workload).replacesPods())
                 .flatMap(key -> workload.at("/spec/template/spec").findValues(key).stream())
                 .map(reference -> reference.path("name").asText())
                 .distinct()
@@ -138,7 +137,9 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
     /** Pods of an earlier template do not count: a rollout replaces them anyway. */
     private static boolean hasOlderPods(JsonNode workload, List<JsonNode> pods, Instant time) {
         var status = status(workload);
-        long fresh = pods.stream().filter(pod -> !new Doc(pod).created().isBefore(time)).count();
+        long fresh = pods.stream()
+                .filter(pod -> !new Doc(pod).created().isBefore(time))
+                .count();
         return status.isObserved() && fresh < pods.size() && fresh < status.updated();
     }
 
@@ -148,7 +149,8 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
 
     private static Read.Api pods(JsonNode workload) {
         var it = new Doc(workload);
-        return new Read.Api(Kinds.pods(it.namespace(), it.at("spec", "selector", "matchLabels").texts()));
+        return new Read.Api(Kinds.pods(
+                it.namespace(), it.at("spec", "selector", "matchLabels").texts()));
     }
 
     private static Op restart(Item item, Map<ObjectName, Read.Api> paths, Content patch) {

@@ -34,7 +34,16 @@ public final class DriftCheck extends NamedCheck {
     }
 
     private List<Comparison> comparisons(Host host, Cluster cluster) {
-        return Where.isNode(cluster, host) ? List.of(new LostFiles(), new RuntimeConfig(), new Credentials(), new RunningFlags(), own, new EditsByHand(), new KubeletOverrides()) : List.of(own);
+        return Where.isNode(cluster, host)
+                ? List.of(
+                        new LostFiles(),
+                        new RuntimeConfig(),
+                        new Credentials(),
+                        new RunningFlags(),
+                        own,
+                        new EditsByHand(),
+                        new KubeletOverrides())
+                : List.of(own);
     }
 
     @Override

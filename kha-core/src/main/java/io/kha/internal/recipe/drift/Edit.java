@@ -56,7 +56,11 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
 
     /** Tells the definition's own value of a flag or field, which a merge would replace. */
     private Optional<String> defined(Fleet fleet) {
-        var definition = FleetCache.get(fleet, Edit.class, () -> SecretRule.maskedTree(Documents.first(NormalForm.of(fleet.cluster(), fleet.inventory()).yaml())));
+        var definition = FleetCache.get(
+                fleet,
+                Edit.class,
+                () -> SecretRule.maskedTree(Documents.first(
+                        NormalForm.of(fleet.cluster(), fleet.inventory()).yaml())));
         var key = name.replaceFirst("^--", "");
         var kept = keptBy.orElseThrow();
         while (!kept.has(key) && kept.isObject() && kept.size() == 1) {
@@ -69,16 +73,24 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
 
     /** Names the hosts that were given another value, since a definition keeps only one. */
     private Optional<String> rivals(Fleet fleet) {
-        var hosts = Known.orElse(() -> EditsByHand.byHost(path, fleet), Map.<String, List<Edit>>of()).entrySet().stream()
-                .filter(host -> host.getValue().stream().anyMatch(it -> it.name.equals(name) && !it.keptBy.equals(keptBy)))
-                .map(Map.Entry::getKey)
-                .toList();
-        return hosts.isEmpty() ? Optional.empty() : Optional.of("another value was set on " + Lists.few(hosts) + ", so choose one");
+        var hosts =
+                Known.orElse(() -> EditsByHand.byHost(path, fleet), Map.<String, List<Edit>>of()).entrySet().stream()
+                        .filter(host -> host.getValue().stream()
+                                .anyMatch(it -> it.name.equals(name) && !it.keptBy.equals(keptBy)))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return hosts.isEmpty()
+                ? Optional.empty()
+                : Optional.of("another value was set on " + Lists.few(hosts) + ", so choose one");
     }
 
     String howToKeep(Fleet fleet) {
         return keptBy.map(Edit::fields)
-                .map(yaml -> defined(fleet).or(() -> rivals(fleet)).map(why -> why + "; to give all hosts this value instead, ").orElse("to keep it, ") + Remedy.MERGE_SETTINGS.in(fleet, yaml)
+                .map(yaml -> defined(fleet)
+                                .or(() -> rivals(fleet))
+                                .map(why -> why + "; to give all hosts this value instead, ")
+                                .orElse("to keep it, ")
+                        + Remedy.MERGE_SETTINGS.in(fleet, yaml)
                         + (yaml.contains(SecretRule.MASK) ? " with the file's value for the asterisks" : "")
                         + ", and apply that before any other change")
                 .orElse(

@@ -60,16 +60,20 @@ final class EditsByHand implements Comparison {
     /** The edits of one file on all nodes. */
     static Map<String, List<Edit>> byHost(String path, Fleet planned) {
         var fleet = PlannedFleet.advisory(planned);
-        var programs = Patches.TARGETS.stream().filter(it -> Apiservers.manifest(it).path().equals(path)).toList();
+        var programs = Patches.TARGETS.stream()
+                .filter(it -> Apiservers.manifest(it).path().equals(path))
+                .toList();
         return FleetCache.get(fleet, List.of(EditsByHand.class, path), () -> {
             var all = new TreeMap<String, List<Edit>>();
             for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
                 var seen = fleet.seen(node);
-                all.put(node.name(), switch (path) {
-                    case NodeFile.CONFIG -> new KubeletEdits(seen, fleet).fields(Baseline.Source.ANY);
-                    case NodeFile.FLAGS -> new KubeletEdits(seen, fleet).flags();
-                    default -> inManifests(programs, Baseline.Source.ANY, seen, fleet);
-                });
+                all.put(
+                        node.name(),
+                        switch (path) {
+                            case NodeFile.CONFIG -> new KubeletEdits(seen, fleet).fields(Baseline.Source.ANY);
+                            case NodeFile.FLAGS -> new KubeletEdits(seen, fleet).flags();
+                            default -> inManifests(programs, Baseline.Source.ANY, seen, fleet);
+                        });
             }
             return all;
         });
@@ -80,16 +84,22 @@ final class EditsByHand implements Comparison {
         if (!areCompared(seen.host(), fleet.cluster())) {
             return List.of();
         }
-        var edits = Lists.concat(inDocuments(Baseline.Source.ANY, seen, fleet), new KubeletEdits(seen, fleet).flags())
-                .stream()
-                .map(edit -> new Drift(
-                        edit.path(),
-                        Drift.Kind.EDITED,
-                        "is edited: " + edit.name() + " " + edit.verb(),
-                        edit.howToKeep(fleet) + "; otherwise undo the edit in the file"))
-                .toList();
-        var invalid = new Drift(NodeFile.CONFIG, Drift.Kind.EDITED, "is not valid YAML", "correct it; or delete it and " + LostFiles.APPLY);
-        return LostFiles.listed(seen, "whole").contains(NodeFile.CONFIG) && YamlTrees.ifReadable(seen.text(NodeFile.CONFIG)).isEmpty()
+        var edits =
+                Lists.concat(inDocuments(Baseline.Source.ANY, seen, fleet), new KubeletEdits(seen, fleet).flags())
+                        .stream()
+                        .map(edit -> new Drift(
+                                edit.path(),
+                                Drift.Kind.EDITED,
+                                "is edited: " + edit.name() + " " + edit.verb(),
+                                edit.howToKeep(fleet) + "; otherwise undo the edit in the file"))
+                        .toList();
+        var invalid = new Drift(
+                NodeFile.CONFIG,
+                Drift.Kind.EDITED,
+                "is not valid YAML",
+                "correct it; or delete it and " + LostFiles.APPLY);
+        return LostFiles.listed(seen, "whole").contains(NodeFile.CONFIG)
+                        && YamlTrees.ifReadable(seen.text(NodeFile.CONFIG)).isEmpty()
                 ? Lists.with(edits, invalid)
                 : edits;
     }

@@ -100,7 +100,10 @@ public final class FilesFirst {
                     .anyMatch(lost::contains);
             if (stopsApi && Known.orElse(() -> Pending.upgrade(fleet) && !Pending.hasBegun(fleet), false)) {
                 problems.add(new Problem(
-                        severity, host.name(), "the node lacks " + Lists.few(lost), "apply the running version first, which writes lost files"));
+                        severity,
+                        host.name(),
+                        "the node lacks " + Lists.few(lost),
+                        "apply the running version first, which writes lost files"));
             }
             var kubeconfig = lost.contains(Roles.KUBELET.path());
             plan.steps().stream()

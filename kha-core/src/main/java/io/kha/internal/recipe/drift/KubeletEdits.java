@@ -68,7 +68,10 @@ record KubeletEdits(Seen seen, Fleet fleet) {
                 .map(name -> name.replaceFirst("/.*", ""))
                 .distinct()
                 .map(field -> new Edit(
-                        path, field, !document.has(field), keptBy(document.get(field), "kubeadm", "kubelet", field)
+                        path,
+                        field,
+                        !document.has(field),
+                        keptBy(document.get(field), "kubeadm", "kubelet", field)
                                 .filter(any -> KubeletFields.meantBy(field).isEmpty())))
                 .toList();
     }

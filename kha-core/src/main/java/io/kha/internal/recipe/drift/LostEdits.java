@@ -112,8 +112,12 @@ public final class LostEdits {
                 .filter(edit -> edit.path().equals(Apiservers.MANIFEST.path()) && !edit.removed())
                 .filter(edit -> {
                     var apiserver = StaticPod.of(seen, "kube-apiserver");
-                    var defined = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.APISERVER).get(EncryptionConfig.FLAG);
-                    var otherFile = defined != null && !defined.equals(apiserver.flags().get(EncryptionConfig.FLAG));
+                    var defined = fleet.cluster()
+                            .kubeadm()
+                            .extraArgs(Kubeadm.Component.APISERVER)
+                            .get(EncryptionConfig.FLAG);
+                    var otherFile =
+                            defined != null && !defined.equals(apiserver.flags().get(EncryptionConfig.FLAG));
                     // That step compares the keys of the two files.
                     return ManifestEdits.decrypts(apiserver, edit.name())
                             && !(otherFile && StepId.SETTINGS_CONTROL_PLANE.is(step));

@@ -83,7 +83,8 @@ final class LostFiles implements Comparison {
                         "is missing, and seems to have been moved to " + copy,
                         Known.asked(() -> outdated(copy, file, seen, fleet))
                                         .flatMap(why -> why)
-                                        .orElse("if that is the manifest that ran last, run `" + move(copy, file.path()) + "` on the host; or")
+                                        .orElse("if that is the manifest that ran last, run `" + move(copy, file.path())
+                                                + "` on the host; or")
                                 + " delete that copy and apply a plan, which writes a new manifest"));
     }
 
@@ -91,15 +92,19 @@ final class LostFiles implements Comparison {
     private static Optional<String> outdated(String copy, NodeFile file, Seen seen, Fleet fleet) {
         var image = Pattern.compile("image: \\S*" + file.name() + ":v?([\\d.]+)");
         var others = file.name().equals("etcd")
-                ? Apiservers.existing(fleet).stream().flatMap(it -> Matches.of(image, fleet.seen(it).text(file.path())))
+                ? Apiservers.existing(fleet).stream()
+                        .flatMap(it -> Matches.of(image, fleet.seen(it).text(file.path())))
                 : Pending.imageVersions(seen);
         return oldest(others).flatMap(running -> oldest(Matches.of(image, seen.text(copy)))
                 .filter(has -> has.compareTo(running) < 0)
-                .map(has -> "moving it back would downgrade " + file.name() + " from " + running + " to " + has + ", so"));
+                .map(has ->
+                        "moving it back would downgrade " + file.name() + " from " + running + " to " + has + ", so"));
     }
 
     private static Optional<ModuleDescriptor.Version> oldest(Stream<String> versions) {
-        return versions.filter(it -> it.matches("\\d+(\\.\\d+)+")).map(ModuleDescriptor.Version::parse).min(Comparator.naturalOrder());
+        return versions.filter(it -> it.matches("\\d+(\\.\\d+)+"))
+                .map(ModuleDescriptor.Version::parse)
+                .min(Comparator.naturalOrder());
     }
 
     private static String move(String from, String to) {

@@ -92,7 +92,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                 || Patches.areUnknown(seen.text(path()), fleet.cluster(), pod.program())
                 || (source == Baseline.Source.DEFINITION
                         && Baseline.noted(SettingGroup.APISERVER, seen, fleet).isEmpty());
-        if (!untold || !defined.flags().getOrDefault(EncryptionConfig.FLAG, file).equals(file)) {
+        if (!untold
+                || !defined.flags().getOrDefault(EncryptionConfig.FLAG, file).equals(file)) {
             return List.of();
         }
         var kept = defined.settings(PkiFiles.USUAL).values().keySet();
@@ -112,12 +113,15 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         Predicate<String> gives = repository ->
                 repository.isEmpty() ? from.matches("registry\\.k8s\\.io|k8s\\.gcr\\.io") : repository.equals(from);
         return group().filter(group -> !image.isEmpty() && !Baseline.isChanging(group, seen))
-                .filter(any -> !gives.test(Baseline.document("ClusterConfiguration", fleet).path(REPOSITORY).asText()))
+                .filter(any -> !gives.test(Baseline.document("ClusterConfiguration", fleet)
+                        .path(REPOSITORY)
+                        .asText()))
                 .flatMap(group -> Baseline.noted(group, seen, fleet))
                 .filter(noted -> !gives.test(noted.getOrDefault(REPOSITORY, "")) && !isPatched("image", image))
                 .flatMap(any -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet)))
                 .filter(stored -> !gives.test(stored.path(REPOSITORY).asText()))
-                .map(any -> Optional.of(Edit.below(from, "images", "repository")).filter(it -> !from.equals(image)))
+                .map(any ->
+                        Optional.of(Edit.below(from, "images", "repository")).filter(it -> !from.equals(image)))
                 .map(keptBy -> List.of(new Edit(path(), "the image", false, keptBy)))
                 .orElse(List.of());
     }
@@ -132,7 +136,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         return !has.equals(seen.host().address())
                 && (fleet.cluster().masters().stream().map(Host::address).anyMatch(has::equals)
                         || Matches.of(ADVERTISED, seen.text(Apiservers.MANIFEST.path()))
-                                .anyMatch(endpoint -> !host.apply("//" + endpoint).equals(has)));
+                                .anyMatch(
+                                        endpoint -> !host.apply("//" + endpoint).equals(has)));
     }
 
     private String path() {
@@ -262,9 +267,13 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         } else if (name.startsWith(StaticPod.PROBE)) {
             // A probe has only one handler, and the patch is for all masters.
             var probe = container.putObject(subject).putNull("httpGet");
-            pod.container().path(subject).properties().forEach(it -> probe.set(it.getKey(), it.getValue().deepCopy()));
+            pod.container()
+                    .path(subject)
+                    .properties()
+                    .forEach(it -> probe.set(it.getKey(), it.getValue().deepCopy()));
             probe.findParents("host").stream()
-                    .filter(handler -> handler.path("host").asText().equals(seen.host().address()))
+                    .filter(handler ->
+                            handler.path("host").asText().equals(seen.host().address()))
                     .forEach(handler -> ((ObjectNode) handler).remove("host"));
         } else if (name.startsWith(StaticPod.CONTAINER)) {
             spec.withArray("/containers").add(item(pod.spec().path("containers"), "name", subject));

@@ -78,7 +78,8 @@ record OwnFiles(Recipe recipe) implements Comparison {
     /** A recipe that replaces or wraps a step may give its files any content. */
     private boolean has(Step own) {
         return recipe.placements().stream()
-                .anyMatch(it -> own.getClass().isInstance(it.step()) && it.step().id().equals(own.id()));
+                .anyMatch(it ->
+                        own.getClass().isInstance(it.step()) && it.step().id().equals(own.id()));
     }
 
     private Stream<Step> writers(Host host, Cluster cluster) {
@@ -173,7 +174,8 @@ record OwnFiles(Recipe recipe) implements Comparison {
                         .filter(texts -> !texts.isEmpty())
                         .or(() -> Known.orEmpty(() -> applied(seen, fleet)
                                 .flatMap(last -> FleetCache.get(fleet, last, () -> earlier(last, fleet.cluster())))
-                                .map(was -> new HostUnit(unit.program(), unit.host(), was, unit.inventory()).written(seen))))
+                                .map(was -> new HostUnit(unit.program(), unit.host(), was, unit.inventory())
+                                        .written(seen))))
                         .orElse(Map.of())));
         return files;
     }
@@ -182,14 +184,17 @@ record OwnFiles(Recipe recipe) implements Comparison {
     private static Optional<Cluster> earlier(History.Entry last, Cluster cluster) {
         var was = Documents.first(last.definition());
         try {
-            return Optional.of(cluster.with(c -> c.kubernetes(was.path("kubernetes").asText()).kubeadm(k -> {
-                for (var program : Kubeadm.Component.values()) {
-                    var key = program.name().toLowerCase(Locale.ROOT).replace("_m", "M");
-                    k = k.extraArgs(program, KubeadmSettings.arguments(was.at("/kubeadm/extraArgs/" + key)));
-                }
-                return k.kubelet(Documents.fields(was.at("/kubeadm/kubelet").toString()))
-                        .kubeProxy(Documents.fields(was.at("/kubeadm/kubeProxy").toString()));
-            })));
+            return Optional.of(cluster.with(
+                    c -> c.kubernetes(was.path("kubernetes").asText()).kubeadm(k -> {
+                        for (var program : Kubeadm.Component.values()) {
+                            var key = program.name().toLowerCase(Locale.ROOT).replace("_m", "M");
+                            k = k.extraArgs(program, KubeadmSettings.arguments(was.at("/kubeadm/extraArgs/" + key)));
+                        }
+                        return k.kubelet(Documents.fields(
+                                        was.at("/kubeadm/kubelet").toString()))
+                                .kubeProxy(Documents.fields(
+                                        was.at("/kubeadm/kubeProxy").toString()));
+                    })));
         } catch (InvalidClusterException | IllegalArgumentException mixed) {
             return Optional.empty(); // today's other settings do not go with these, so no unit was written from them
         }

@@ -111,7 +111,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 if (seen.get(stranger.getValue()).ok()) {
                     healthyStrangers++;
                 } else {
-                    var what = "etcd's member " + stranger.getKey() + " is not healthy, and still counts for the quorum";
+                    var what =
+                            "etcd's member " + stranger.getKey() + " is not healthy, and still counts for the quorum";
                     var remove = "name it in " + Remedy.LEAVING.in(fleet) + " and apply a plan";
                     findings.add(error("", what, "start it; or " + remove));
                 }
@@ -184,8 +185,11 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
             var first = faults.entrySet().iterator().next();
             var fault = first.getKey();
             boolean absent = fault.cure() == StartFault.Cure.APPLY
-                    && cluster.hosts().stream().anyMatch(it -> !fleet.answers(it) && !cluster.outForRepair().contains(it));
-            var next = absent ? "apply with dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet) : fault.next(cluster);
+                    && cluster.hosts().stream()
+                            .anyMatch(it -> !fleet.answers(it)
+                                    && !cluster.outForRepair().contains(it));
+            var next =
+                    absent ? "apply with dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet) : fault.next(cluster);
             return lost.root(Rank.QUORUM, first.getValue(), fault.what(), next);
         }
         if (!dataless.isEmpty()) {

@@ -64,7 +64,10 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                     ? otherKind(seen, fleet, "external")
                     : Decision.satisfied();
         }
-        if (!etcd.isStacked() && !servers.isEmpty() && !servers.contains(own) && StaticPod.of(seen, "etcd").flags().isEmpty()) {
+        if (!etcd.isStacked()
+                && !servers.isEmpty()
+                && !servers.contains(own)
+                && StaticPod.of(seen, "etcd").flags().isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
                     StackedEtcd.MANIFEST.path() + " defines no etcd, and the cluster's etcd is not stacked",

@@ -52,7 +52,8 @@ public final class EtcdHealth {
         var strangers = asking.membership(seen).strangers();
         var etcdctl = Etcdctl.of(asking.cluster(), asking.inventory());
         var reads = new TreeMap<String, Read.Command>();
-        for (var member : JsonTrees.orMissing(seen.get(asking.membersRead()).out()).path("members")) {
+        for (var member :
+                JsonTrees.orMissing(seen.get(asking.membersRead()).out()).path("members")) {
             var name = strangers.get(EtcdMembership.id(member));
             var url = member.path("clientURLs").path(0).asText();
             if (name != null && !url.isEmpty()) {

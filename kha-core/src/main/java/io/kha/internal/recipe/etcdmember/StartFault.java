@@ -172,7 +172,10 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
                         .map(what -> new StartFault(Rank.RUNTIME, what, "put a working runc there", Cure.APPLY))
                         .or(() -> ofNode(seen, cluster))
                 : Optional.of(new StartFault(
-                        Rank.SETTING, StackedEtcd.MANIFEST.path() + " is missing", "put the file back, or let an apply write it", Cure.APPLY));
+                        Rank.SETTING,
+                        StackedEtcd.MANIFEST.path() + " is missing",
+                        "put the file back, or let an apply write it",
+                        Cure.APPLY));
     }
 
     private static Optional<StartFault> ofLogs(Seen seen, Cluster cluster) {

@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 record RotatedKey(Rotation.Key key) {
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN [A-Z ]+-----([^-]+)-----END");
 
-
     Optional<CaFiles> authority() {
         return CaFiles.of(key);
     }

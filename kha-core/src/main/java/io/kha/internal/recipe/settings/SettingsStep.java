@@ -132,7 +132,8 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         }
         var now = PlannedFleet.advisory(fleet);
         if (Pending.upgrade(now) && !Pending.hasBegun(now)) { // once it has begun, a setting may be what lets it end
-            var lost = due.contains(SettingGroup.KUBELET) && now.seen(seen.host()).text(NodeFiles.KUBELET_PATH).trim().isEmpty();
+            var lost = due.contains(SettingGroup.KUBELET)
+                    && now.seen(seen.host()).text(NodeFiles.KUBELET_PATH).trim().isEmpty();
             return Decision.refused(
                     "kubernetes",
                     lost
@@ -155,7 +156,8 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
     /** Why a group is due on a node; empty if it is not. */
     final Optional<String> reason(SettingGroup group, Seen seen, Fleet fleet, Map<SettingGroup, String> found) {
         var changed = SettingNotes.inForce(group, seen, fleet)
-                .map(was -> String.join(", ", SettingLines.changed(was, SettingNotes.wanted(group, seen.host(), fleet))))
+                .map(was ->
+                        String.join(", ", SettingLines.changed(was, SettingNotes.wanted(group, seen.host(), fleet))))
                 .filter(names -> !names.isEmpty())
                 .or(() -> Optional.ofNullable(found.get(group)))
                 .or(() -> unnoted(group, seen, fleet));

@@ -25,7 +25,8 @@ public final class AutomaticReboots {
 
     public static List<Problem> warnings(Fleet fleet) {
         var names = fleet.answering(fleet.cluster().hosts()).stream()
-                .filter(host -> Known.orElse(() -> reboots(PlannedFleet.advisory(fleet).seen(host)), false))
+                .filter(host ->
+                        Known.orElse(() -> reboots(PlannedFleet.advisory(fleet).seen(host)), false))
                 .map(Host::name)
                 .toList();
         var what = "unattended-upgrades can reboot " + Lists.few(names) + " without a drain, even during an apply";

@@ -129,8 +129,9 @@ public final class Kubelet implements Daemon {
                 .noneMatch(path -> host.file(path).isFile() && Files.isTorn(host.text(path)));
         return !config.isEmpty()
                         && whole
-                // It reads the file only at a start, which systemd tries again and again.
-                && (HostParts.of(host).kubeletFiles.stream().limit(1).allMatch(Kubelet::isReadable) || isReadable(config))
+                        // It reads the file only at a start, which systemd tries again and again.
+                        && (HostParts.of(host).kubeletFiles.stream().limit(1).allMatch(Kubelet::isReadable)
+                                || isReadable(config))
                         && (folder.isEmpty() || host.file(folder).exists())
                         && serves
                         && way

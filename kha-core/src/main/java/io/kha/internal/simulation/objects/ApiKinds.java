@@ -66,9 +66,11 @@ public final class ApiKinds {
                         kind.at("/spec/names/plural").asText(),
                         kind.at("/spec/names/kind").asText(),
                         kind.at("/spec/scope").asText().equals("Namespaced")));
-        if (!Kinds.isStrategic(version)) { // a chart from a repository is empty here, so the CRDs that others use may be absent
+        if (!Kinds.isStrategic(
+                version)) { // a chart from a repository is empty here, so the CRDs that others use may be absent
             objects.all().values().stream()
-                    .filter(it -> it.path("apiVersion").asText().equals(version) && it.at("/metadata/annotations").has("meta.helm.sh/release-name"))
+                    .filter(it -> it.path("apiVersion").asText().equals(version)
+                            && it.at("/metadata/annotations").has("meta.helm.sh/release-name"))
                     .map(it -> it.path("kind").asText())
                     .filter(kind -> !kinds.findValuesAsText("kind").contains(kind))
                     .forEach(kind -> add(kinds, plural(kind), kind, true));
@@ -102,7 +104,8 @@ public final class ApiKinds {
 
     public static boolean isServed(String kind, ApiObjects objects) {
         return kind(plural(kind)).isPresent()
-                || defined(objects).anyMatch(it -> it.at("/spec/names/kind").asText().equals(kind));
+                || defined(objects)
+                        .anyMatch(it -> it.at("/spec/names/kind").asText().equals(kind));
     }
 
     public static boolean isOfNoNamespace(String kind) {

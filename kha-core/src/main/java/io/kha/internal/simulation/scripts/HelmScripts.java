@@ -75,8 +75,10 @@ final class HelmScripts {
             if (mode.matches("server|kinds")) {
                 helm.makeMissing(kinds);
             }
-            var hooks = release.path("hooks").findValuesAsText("manifest").stream().map("---\n"::concat);
-            var text = "# " + mode.replace("kinds", "try") + " " + arguments.get(3) + "\n" + hooks.collect(Collectors.joining("\n", "", "\n"))
+            var hooks =
+                    release.path("hooks").findValuesAsText("manifest").stream().map("---\n"::concat);
+            var text = "# " + mode.replace("kinds", "try") + " " + arguments.get(3) + "\n"
+                    + hooks.collect(Collectors.joining("\n", "", "\n"))
                     + release.path("manifest").asText() + "\n# kha: kinds\n" + kinds;
             files.mkdir(RENDERED, "0700", "root:root");
             files.write(RENDERED + "/" + helm.name + ".gz", "0600", "root:root", gzip(text));
@@ -192,7 +194,8 @@ final class HelmScripts {
 
     private void makeMissing(String documents) {
         for (var object : Json.readAll(documents)) {
-            if (objects.get(path(object)) == null && ApiKinds.isServed(object.path("kind").asText(), objects)) {
+            if (objects.get(path(object)) == null
+                    && ApiKinds.isServed(object.path("kind").asText(), objects)) {
                 encode(object);
                 if (path(object).namespace().isEmpty()) {
                     object.withObject("/metadata").remove("namespace");

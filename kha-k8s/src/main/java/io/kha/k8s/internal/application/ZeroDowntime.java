@@ -43,10 +43,14 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
 
     private static void strategy(Doc spec, List<String> notes) {
         if (!spec.has("strategy")) {
-            spec.edit().set(
-                    "strategy",
-                    json(Map.of(
-                            "type", "RollingUpdate", "rollingUpdate", Map.of("maxSurge", "25%", "maxUnavailable", 0))));
+            spec.edit()
+                    .set(
+                            "strategy",
+                            json(Map.of(
+                                    "type",
+                                    "RollingUpdate",
+                                    "rollingUpdate",
+                                    Map.of("maxSurge", "25%", "maxUnavailable", 0))));
             notes.add("strategy set: a pod goes when another one is ready (maxUnavailable 0)");
         } else if (spec.text("strategy", "type").equals("Recreate")) {
             notes.add("the strategy Recreate stops all pods before new ones start, so requests fail during a rollout");
@@ -64,9 +68,11 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
                             + " counts as ready before it answers: add a readinessProbe");
             return;
         }
-        container.edit().set(
-                "readinessProbe",
-                json(Map.of("tcpSocket", Map.of("port", Integer.parseInt(port)), "periodSeconds", 2)));
+        container
+                .edit()
+                .set(
+                        "readinessProbe",
+                        json(Map.of("tcpSocket", Map.of("port", Integer.parseInt(port)), "periodSeconds", 2)));
         notes.add(
                 "readinessProbe set: the container " + container.text("name") + " accepts connections on port " + port);
     }

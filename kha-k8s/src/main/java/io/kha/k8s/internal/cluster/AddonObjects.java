@@ -138,12 +138,12 @@ final class AddonObjects {
     /** An add-on's namespace is one of its objects: as a manifest has it, or bare. Not if Kubernetes or the network makes it. */
     private List<Doc> namespace(String name, List<Doc> all) {
         var object = all.stream()
-                .filter(each ->
-                        each.kind().equals("Namespace") && each.name().equals(name))
+                .filter(each -> each.kind().equals("Namespace") && each.name().equals(name))
                 .findFirst()
                 .orElseGet(() -> Doc.parse(
                         "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"" + name + "\"}}"));
-        return Set.of("default", "kube-node-lease", "kube-public", "kube-system").contains(name)
+        return Set.of("default", "kube-node-lease", "kube-public", "kube-system")
+                                .contains(name)
                         || others.stream().anyMatch(other -> other.path().equals("/api/v1/namespaces/" + name))
                 ? List.of()
                 : List.of(object);
@@ -177,8 +177,7 @@ final class AddonObjects {
             }
             var known = kinds.known(object);
             var placed = placed(object, namespace);
-            var resource =
-                    known.orElseGet(() -> Kinds.assumed(object.kind().startsWith("Cluster") ? object : placed));
+            var resource = known.orElseGet(() -> Kinds.assumed(object.kind().startsWith("Cluster") ? object : placed));
             var digested = Desired.digested(object, kinds, resource);
             var desired = placed.equals(object) ? digested : digested.at(placed, resource);
             var identity = Kinds.identity(desired.path());

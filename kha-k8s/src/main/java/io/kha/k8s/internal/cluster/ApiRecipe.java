@@ -42,7 +42,9 @@ public final class ApiRecipe {
                 on(ApiRecipe::hasCloudManifest, cloud),
                 on(FlannelHealthy::wanted, flannel),
                 on(it -> it.network().manifest().isPresent(), network),
-                on(it -> !AllAddons.manifests(it).isEmpty(), new ManifestsNoted(manifests, List.of(cloud, flannel, network))),
+                on(
+                        it -> !AllAddons.manifests(it).isEmpty(),
+                        new ManifestsNoted(manifests, List.of(cloud, flannel, network))),
                 on(serverSideApply, new FieldsNoted(manifests)),
                 on(serverSideApply, new ManifestsRemoved(manifests)),
                 on(serverSideApply, new NamespacesLabelled()),

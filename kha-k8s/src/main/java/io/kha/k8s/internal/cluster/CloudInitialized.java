@@ -25,7 +25,9 @@ final class CloudInitialized extends ApiStep {
     /** Whether ordinary pods may have no node until the controller comes. Reads nothing in a cluster without a cloud provider. */
     static boolean isAwaited(Seen api, Fleet fleet) {
         return fleet.cluster().cloudProvider().isPresent()
-                && NodesAsDefined.nodes(api, fleet.cluster()).values().stream().map(Doc::node).anyMatch(InitializedNodes::isWaiting);
+                && NodesAsDefined.nodes(api, fleet.cluster()).values().stream()
+                        .map(Doc::node)
+                        .anyMatch(InitializedNodes::isWaiting);
     }
 
     @Override

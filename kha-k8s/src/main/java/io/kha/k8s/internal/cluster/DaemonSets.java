@@ -58,7 +58,8 @@ final class DaemonSets {
     /** The loss if these objects of a network bring an agent to a cluster that has only other ones. */
     static List<Loss> besideAnother(List<Desired> network, Seen api, String step) {
         var agents = network.stream()
-                .filter(each -> each.list().matches(".*/(daemonsets|installations)") && NetworkAgents.is(Doc.parse(each.body()).node()))
+                .filter(each -> each.list().matches(".*/(daemonsets|installations)")
+                        && NetworkAgents.is(Doc.parse(each.body()).node()))
                 .toList();
         return Records.ifKnown(() -> agents.isEmpty()
                                 || agents.stream().anyMatch(each -> Doc.object(api, each.path())

@@ -136,7 +136,8 @@ final class DnsSpread extends ApiStep {
     private static boolean afterRollout(Pods pods, Doc deployment) {
         var progress = deployment.condition("Progressing");
         return progress.text("reason").equals("NewReplicaSetAvailable")
-                && pods.all().stream().anyMatch(pod -> pod.created().isAfter(Doc.instant(progress.text("lastUpdateTime"))));
+                && pods.all().stream()
+                        .anyMatch(pod -> pod.created().isAfter(Doc.instant(progress.text("lastUpdateTime"))));
     }
 
     /** Whether pods were made by one rollout, rather than one of them in another's place since. */

@@ -41,9 +41,7 @@ final class JobRuns {
                 ? List.of(job.path())
                 : List.of(
                         job.path(),
-                        Doc.object(api, job.path())
-                                .map(Desired::digestOf)
-                                .orElse(job.digest()));
+                        Doc.object(api, job.path()).map(Desired::digestOf).orElse(job.digest()));
     }
 
     static Op started(Desired job, Seen api, Cluster cluster) {

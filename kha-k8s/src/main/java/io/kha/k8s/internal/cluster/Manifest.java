@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 final class Manifest extends ApiStep implements Destructive {
     private final StepId step;
     private final Function<Cluster, String> manifest;
-    
+
     /** A manifest of several MB is asked for many times in a run. Weak, because a recipe outlives the call and a definition has secrets. */
     private final Map<Cluster, List<Desired>> read = Collections.synchronizedMap(new WeakHashMap<>());
 

@@ -48,7 +48,10 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
         Doc.ask(api, all.stream().map(Desired::path).toList());
         var changes = new LinkedHashMap<Desired, ObjectChanges>();
         for (var each : all) {
-            Doc.object(api, each.path()).filter(each::is).ifPresent(there -> changes.put(each, ParseCache.get(api, each, api.api(each.path()), same -> each.changes(there))));
+            Doc.object(api, each.path())
+                    .filter(each::is)
+                    .ifPresent(there -> changes.put(
+                            each, ParseCache.get(api, each, api.api(each.path()), same -> each.changes(there))));
         }
         ObjectChanges.ask(changes.values(), api);
         return changes;

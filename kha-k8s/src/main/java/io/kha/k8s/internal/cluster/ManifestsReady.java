@@ -80,14 +80,16 @@ final class ManifestsReady extends ApiStep {
 
     private static Optional<String> lack(Item item, Seen api, Fleet fleet, UnaryOperator<String> get) {
         return await(item, Duration.ZERO, fleet.cluster())
-                .flatMap(wait -> Doc.object(api, item.assumed().path()).filter(live -> !RolloutStatus.isPaused(live)).flatMap(object -> {
-                    var list = "{\"kind\":\"" + item.kind() + "List\",\"items\":[" + object + "]}";
-                    return ClusterApi.lacking(wait, list, get)
-                            .orElseGet(() -> Wait.lacking(wait, List.of(object)))
-                            .stream()
-                            .findFirst()
-                            .map(line -> item.assumed().name() + line.substring(line.indexOf(':')));
-                }));
+                .flatMap(wait -> Doc.object(api, item.assumed().path())
+                        .filter(live -> !RolloutStatus.isPaused(live))
+                        .flatMap(object -> {
+                            var list = "{\"kind\":\"" + item.kind() + "List\",\"items\":[" + object + "]}";
+                            return ClusterApi.lacking(wait, list, get)
+                                    .orElseGet(() -> Wait.lacking(wait, List.of(object)))
+                                    .stream()
+                                    .findFirst()
+                                    .map(line -> item.assumed().name() + line.substring(line.indexOf(':')));
+                        }));
     }
 
     @Override

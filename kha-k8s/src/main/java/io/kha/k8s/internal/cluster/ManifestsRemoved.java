@@ -80,7 +80,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
     @Override
     public Step in(Recipe recipe, Cluster cluster) {
         var placed = recipe.placements().stream()
-                .filter(it -> it.step() instanceof Deletion.Uninstalling && !it.where().apply(cluster).isEmpty())
+                .filter(it -> it.step() instanceof Deletion.Uninstalling
+                        && !it.where().apply(cluster).isEmpty())
                 .map(it -> (Deletion.Uninstalling) it.step());
         return new ManifestsRemoved(cache, placed.toList());
     }
@@ -94,7 +95,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         var wanted = cache.of(cluster).wanted(seen);
         var kept = cluster.addons().kept();
         var ofKept = noted.values().stream().filter(each -> kept.contains(each.addon()));
-        var staying = Lists.concat(wanted.values(), ofKept.toList(), cache.of(cluster).others());
+        var staying =
+                Lists.concat(wanted.values(), ofKept.toList(), cache.of(cluster).others());
         var identities = staying.stream().map(Installed::identity).collect(Collectors.toSet());
         var left = new LinkedHashMap<>(noted);
         left.putAll(wanted);
@@ -112,7 +114,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             Doc.object(seen, each.path())
                     .filter(ObjectOps::isMarked)
                     .filter(object -> !identities.contains(each.identity()))
-                    .filter(object -> !each.kind().equals("Namespace") || !Deletion.sparesNamespace(each.object().name()))
+                    .filter(object -> !each.kind().equals("Namespace")
+                            || !Deletion.sparesNamespace(each.object().name()))
                     .ifPresent(object ->
                             (FoundObjects.includes(each.path(), object, seen) ? returned : deleted).put(each, object));
         }
@@ -155,14 +158,16 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         var removal = removal(seen, cluster);
         var deleted = new TreeMap<Installed, Doc>(Comparator.comparing(each -> each + " " + each.path()));
         deleted.putAll(removal.deleted());
-        charts.forEach(step -> step.first(fleet).forEach((path, live) ->
-                deleted.put(new Installed("charts", live.path("kind").asText(), path), new Doc(live))));
+        charts.forEach(step -> step.first(fleet)
+                .forEach((path, live) ->
+                        deleted.put(new Installed("charts", live.path("kind").asText(), path), new Doc(live))));
         var staying = new ArrayList<ObjectName>();
         removal.staying().forEach(each -> staying.add(each.object()));
         Lists.only(Chart.class, AllAddons.of(cluster)).forEach(chart -> staying.add(ObjectName.release(chart)));
         for (var entry : removal.deleted().entrySet()) {
             var each = entry.getKey();
-            if (each.holdsData() && staying.stream().anyMatch(Deletion.holds(entry.getValue().node()))) {
+            if (each.holdsData()
+                    && staying.stream().anyMatch(Deletion.holds(entry.getValue().node()))) {
                 return Decision.refused(
                         "addons.purge",
                         each + " of the add-on " + each.addon()
@@ -187,7 +192,11 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             var lines = Installed.lines(removal.left());
             ops.add(Records.write(ManifestsNoted.NOTE, Installed.RECORD, lines, true, cluster));
         }
-        var addons = deleted.keySet().stream().map(Installed::addon).distinct().sorted().toList();
+        var addons = deleted.keySet().stream()
+                .map(Installed::addon)
+                .distinct()
+                .sorted()
+                .toList();
         return Decision.of(
                 (addons.isEmpty()
                                 ? "kha has noted objects that are no longer its own"
@@ -252,9 +261,12 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 .forEach(losses::add);
         var live = new LinkedHashMap<Installed, JsonNode>();
         removal.deleted().forEach((each, object) -> live.put(each, object.node()));
-        losses.addAll(new Deletion(seen, id()).losses(live, each -> each.holdsData()
-                ? "because the add-on " + each.addon() + " is purged"
-                : "because the definition no longer has it in the add-on " + each.addon()));
+        losses.addAll(new Deletion(seen, id())
+                .losses(
+                        live,
+                        each -> each.holdsData()
+                                ? "because the add-on " + each.addon() + " is purged"
+                                : "because the definition no longer has it in the add-on " + each.addon()));
         removal.returned().forEach((each, there) -> FoundObjects.copy(each.path(), there, seen)
                 .ifPresent(copy -> {
                     if (ManagedFields.dropped(Doc.NOTHING, there).stream()

@@ -82,7 +82,8 @@ final class ManifestsServe extends ApiCheck {
             if (!kinds.isEmpty()) {
                 var remedy = "install the CRD, unless an earlier add-on has it; then apply the cluster";
                 findings.error(Sign.DIFFERS, "", what + "; there is no CRD for " + Lists.few(kinds), remedy);
-            } else if (due.stream().anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {
+            } else if (due.stream()
+                    .anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {
                 findings.error(Sign.DIFFERS, "", what, "apply the cluster");
             } else {
                 findings.warning(Sign.DIFFERS, "", what, "apply the cluster");

@@ -68,7 +68,8 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
     }
 
     Optional<Decision> refusal(String owner) {
-        return dryRun().filter(run -> !isReplaced()).flatMap(run -> run.refusal(owner, desired.name(), now()))
+        return dryRun().filter(run -> !isReplaced())
+                .flatMap(run -> run.refusal(owner, desired.name(), now()))
                 .or(() -> crd().flatMap(it -> it.refusal(owner, "manifest")));
     }
 

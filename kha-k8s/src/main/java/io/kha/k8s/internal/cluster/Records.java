@@ -83,7 +83,8 @@ final class Records {
 
     /** The same for lines that only the apply will know. */
     static Op writeLater(String what, String name, boolean exists, Cluster cluster) {
-        return ObjectOps.put(what, path(name), new Content.Later("a list of names"), ApiRelease.of(cluster), () -> exists);
+        return ObjectOps.put(
+                what, path(name), new Content.Later("a list of names"), ApiRelease.of(cluster), () -> exists);
     }
 
     private static String path(String name) {

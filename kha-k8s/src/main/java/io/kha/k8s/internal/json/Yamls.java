@@ -62,7 +62,9 @@ public final class Yamls {
         if (value instanceof Boolean flag) {
             return BooleanNode.valueOf(flag);
         }
-        var sent = value instanceof Double || value instanceof BigInteger ? decimal(((Number) value).doubleValue()) : value;
+        var sent = value instanceof Double || value instanceof BigInteger
+                ? decimal(((Number) value).doubleValue())
+                : value;
         // Parsed, a number has the node type that it has in the API's answers, so the two are equal.
         return sent instanceof String text ? TextNode.valueOf(text) : JsonTrees.orMissing(String.valueOf(sent));
     }

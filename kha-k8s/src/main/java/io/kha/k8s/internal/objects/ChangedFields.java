@@ -106,8 +106,7 @@ public final class ChangedFields {
                                             .anyMatch(it -> SecretRule.variableLooksSecret(it.text("name"), value))
                                     : SecretRule.looksSecret(key, value)));
         }
-        if (wanted.node().isArray()
-                && wanted.items().size() == there.items().size()) {
+        if (wanted.node().isArray() && wanted.items().size() == there.items().size()) {
             var items = wanted.items();
             var others = there.items();
             return IntStream.range(0, items.size())
@@ -126,9 +125,7 @@ public final class ChangedFields {
             return Stream.empty();
         }
         var values = (there.has() ? there.toString() : "unset") + " -> " + wanted;
-        if (!wanted.isScalar()
-                || there.node().isContainerNode()
-                || values.length() > 2 * LONGEST) {
+        if (!wanted.isScalar() || there.node().isContainerNode() || values.length() > 2 * LONGEST) {
             return Stream.of(path);
         }
         return Stream.of(

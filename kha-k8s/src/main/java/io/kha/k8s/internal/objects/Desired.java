@@ -54,8 +54,7 @@ public record Desired(String name, String list, String path, String digest, Stri
 
     /** An object without the nulls that mean nothing, such as {@code creationTimestamp: null}. They are no reason to apply it again. */
     private static Doc compared(Doc object, Kinds kinds) {
-        var custom =
-                kinds.defined(object.text("apiVersion"), object.kind()).isPresent();
+        var custom = kinds.defined(object.text("apiVersion"), object.kind()).isPresent();
         var copy = object.copy();
         copy.edit().properties().removeIf(field -> field.getValue().isNull());
         copy.texts().keySet().stream()

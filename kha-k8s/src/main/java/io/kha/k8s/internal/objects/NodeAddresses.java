@@ -100,7 +100,9 @@ public record NodeAddresses(List<Desired> manifest, boolean v6, boolean always) 
 
     /** Gives a container the node's address in a variable, and returns its variables. */
     private static ArrayNode variables(Doc container) {
-        var all = container.at("env").node() instanceof ArrayNode given ? given : container.edit().putArray("env");
+        var all = container.at("env").node() instanceof ArrayNode given
+                ? given
+                : container.edit().putArray("env");
         all.add(json(Map.of("name", VARIABLE, "valueFrom", Map.of("fieldRef", Map.of("fieldPath", "status.hostIP")))));
         return all;
     }

@@ -80,7 +80,9 @@ class YamlsTest {
 
             assertEquals(
                     List.of(object.toString(), object.toString()),
-                    Yamls.readAll(json + "\n" + json).stream().map(Doc::toString).toList(),
+                    Yamls.readAll(json + "\n" + json).stream()
+                            .map(Doc::toString)
+                            .toList(),
                     json);
         }
     }
