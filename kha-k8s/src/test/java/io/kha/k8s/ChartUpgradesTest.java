@@ -124,7 +124,9 @@ class ChartUpgradesTest extends WithSnapshots {
         says("second", fleet.ask("GET", CRD, "", "").body());
 
         var wanted = with(chart("shop", file, crd("second", "length")));
-        says("did not name: CustomResourceDefinition/queues.example.org (only values)", kha.apply(kha.plan(wanted)));
+        says(
+                "did not name: CustomResourceDefinition/queues.example.org (the chart shop no longer defines spec.size",
+                kha.apply(kha.plan(wanted)));
         says("no longer defines spec.size", Converged.to(kha, wanted).destroys());
     }
 
