@@ -35,7 +35,8 @@ public final class ReleaseWorkloads {
         var kind = wait.names().get(2);
         var release = wait.names().get(0) + "/" + wait.names().get(1);
         return workloads
-                .filter(it -> new Doc(it).release().equals(release) && !RolloutStatus.isPaused(new Doc(it)))
+                .filter(it -> new Doc(it).release().equals(release))
+                .filter(it -> !new RolloutStatus(kind, new Doc(it)).servesPaused())
                 .flatMap(it -> line(kind, it, Optional.empty()).filter(line -> !excused.test(kind, it)).stream())
                 .toList();
     }

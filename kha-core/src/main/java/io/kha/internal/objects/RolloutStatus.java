@@ -24,9 +24,9 @@ public record RolloutStatus(String kind, Doc workload) {
         return isObserved() && lack().or(this::unavailable).isEmpty();
     }
 
-    /** A paused rollout cannot end, so no add-on waits for it. */
-    public static boolean isPaused(Doc workload) {
-        return workload.text("spec", "paused").equals("true");
+    /** A paused rollout cannot end, so it is enough for an add-on that the pods are available. */
+    public boolean servesPaused() {
+        return workload.text("spec", "paused").equals("true") && unavailable().isEmpty();
     }
 
     public boolean replacesPods() {

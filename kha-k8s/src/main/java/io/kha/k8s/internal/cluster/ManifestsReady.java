@@ -42,7 +42,7 @@ final class ManifestsReady extends ApiStep {
         var desired = item.assumed();
         var spec = item.object().at("spec");
         if (desired.passing()
-                || RolloutStatus.isPaused(item.object())
+                || spec.text("paused").equals("true")
                 || spec.text("suspend").equals("true")) {
             return Optional.empty();
         }
@@ -81,7 +81,7 @@ final class ManifestsReady extends ApiStep {
     private static Optional<String> lack(Item item, Seen api, Fleet fleet, UnaryOperator<String> get) {
         return await(item, Duration.ZERO, fleet.cluster())
                 .flatMap(wait -> Doc.object(api, item.assumed().path())
-                        .filter(live -> !RolloutStatus.isPaused(live))
+                        .filter(live -> !new RolloutStatus(item.kind(), live).servesPaused())
                         .flatMap(object -> {
                             var list = "{\"kind\":\"" + item.kind() + "List\",\"items\":[" + object + "]}";
                             return ClusterApi.lacking(wait, list, get)
