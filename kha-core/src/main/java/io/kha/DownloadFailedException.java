@@ -9,6 +9,6 @@ public final class DownloadFailedException extends KhaException {
 
     /** Creates an exception with a message and a cause. */
     public DownloadFailedException(String message, Throwable cause) {
-        super(message, cause);
+        super(ErrorCode.DOWNLOAD_FAILED, message, cause);
     }
 }

@@ -137,7 +137,7 @@ public final class DrillReport {
      */
     public DrillReport orThrow() {
         if (!passed()) {
-            throw new RunFailedException(toString());
+            throw new RunFailedException(ErrorCode.CONTROL_PLANE_PROBLEM, toString());
         }
         return this;
     }

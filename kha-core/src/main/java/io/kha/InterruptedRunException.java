@@ -12,6 +12,6 @@ public final class InterruptedRunException extends KhaException {
     }
 
     InterruptedRunException(String message, InterruptedException cause) {
-        super(message, cause);
+        super(ErrorCode.INTERRUPTED, message, cause);
     }
 }

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Diagnostics;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -7,23 +8,23 @@ import java.util.stream.Collectors;
 public final class InvalidClusterException extends KhaException {
     private static final long serialVersionUID = 1L;
 
-    private final transient List<Problem> problems;
-
     /** Creates an exception for the cluster of this name, which is shown as given. */
     public InvalidClusterException(String cluster, List<Problem> problems) {
-        this(problems, "cluster \"" + cluster + "\"");
+        this(Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems), "cluster \"" + cluster + "\"");
     }
 
-    private InvalidClusterException(List<Problem> problems, String what) {
-        super(problems.stream().map(p -> "\n  - " + p).collect(Collectors.joining("", what + " is not valid:", "")));
-        this.problems = List.copyOf(problems);
+    InvalidClusterException(List<Diagnostic> errors, String what) {
+        super(
+                errors,
+                errors.stream()
+                        .map(it -> "\n  - " + it.problem())
+                        .collect(Collectors.joining("", what + " is not valid:", "")),
+                null);
     }
 
     /** Throws an exception with the errors among some problems, if there are any. */
     static void throwIfInvalid(String what, List<Problem> problems) {
-        var errors = problems.stream()
-                .filter(p -> p.severity() == Problem.Severity.ERROR)
-                .toList();
+        var errors = Diagnostics.errors(Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems));
         if (!errors.isEmpty()) {
             throw new InvalidClusterException(errors, what);
         }
@@ -31,6 +32,6 @@ public final class InvalidClusterException extends KhaException {
 
     /** Returns the errors, in the order of the cluster's settings, or of the document's lines. */
     public List<Problem> problems() {
-        return problems;
+        return Diagnostics.problems(diagnostics());
     }
 }

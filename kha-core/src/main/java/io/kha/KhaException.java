@@ -1,5 +1,9 @@
 package io.kha;
 
+import io.kha.internal.util.Diagnostics;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The base class of kha's exceptions. Thrown when a call cannot start or has no result. A step that fails during an apply is not thrown but
  * returned, as {@link Outcome.Failed}.
@@ -7,13 +11,54 @@ package io.kha;
 public class KhaException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates an exception with a message. */
+    private final ErrorCode code;
+    private final transient @Nullable List<Diagnostic> diagnostics;
+
+    /** Creates an exception with a message, and the code {@link ErrorCode#UNKNOWN}. */
     public KhaException(String message) {
-        super(message);
+        this(ErrorCode.UNKNOWN, message);
     }
 
-    /** Creates an exception with a message and a cause. */
+    /** Creates an exception with a message and a cause, whose code it takes if that is a {@code KhaException}. */
     public KhaException(String message, Throwable cause) {
+        this(cause instanceof KhaException known ? known.code : ErrorCode.UNKNOWN, message, cause);
+    }
+
+    /** Creates an exception with a code and a message. */
+    public KhaException(ErrorCode code, String message) {
+        super(message);
+        this.code = code;
+        this.diagnostics = null;
+    }
+
+    /** Creates an exception with a code, a message and a cause. */
+    public KhaException(ErrorCode code, String message, @Nullable Throwable cause) {
         super(message, cause);
+        this.code = code;
+        this.diagnostics = null;
+    }
+
+    /** Creates an exception for several problems, which give it its {@link #code()}. */
+    public KhaException(List<Diagnostic> diagnostics, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.code = Diagnostics.code(diagnostics);
+        this.diagnostics = diagnostics.isEmpty() ? null : List.copyOf(diagnostics);
+    }
+
+    /** The kind of error. Among several errors, one that a retry does not cure comes first. */
+    public ErrorCode code() {
+        return code;
+    }
+
+    /** Whether the same call may succeed later; see {@link ErrorCode#retryable()}. */
+    public boolean retryable() {
+        return code.retryable();
+    }
+
+    /** Each problem behind this exception; at least one. */
+    public List<Diagnostic> diagnostics() {
+        return diagnostics != null
+                ? diagnostics
+                : List.of(Diagnostics.error(code, "", String.valueOf(getMessage()), ""));
     }
 }

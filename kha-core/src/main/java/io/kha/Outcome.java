@@ -1,5 +1,7 @@
 package io.kha;
 
+import io.kha.internal.util.Diagnostics;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -27,6 +29,11 @@ public sealed interface Outcome {
      * @param remaining the steps that were not applied; to continue, plan again
      */
     record Failed(Failure failure, int changes, Plan remaining) implements Outcome {
+        /** The kind of failure, which tells whether a retry can help. */
+        public ErrorCode code() {
+            return Diagnostics.code(diagnostics());
+        }
+
         @Override
         public String toString() {
             // Only a refusal gives a saved plan back as it is.
@@ -72,6 +79,14 @@ public sealed interface Outcome {
         }
     }
 
+    /** Why the plan was not fully applied: at least one diagnostic, or none for {@link Applied}. */
+    default List<Diagnostic> diagnostics() {
+        return match(
+                a -> List.of(),
+                f -> List.of(Diagnostics.error(ErrorCode.UNKNOWN, f.failure.host(), f.failure.said(), f.failure.remedy())),
+                c -> List.of(Diagnostics.error(ErrorCode.CANCELLED, "", c.toString(), "")));
+    }
+
     private static String remain(Plan plan) {
         return plan.changes() + (plan.changes() == 1 ? " remains" : " remain");
     }
@@ -100,13 +115,9 @@ public sealed interface Outcome {
      *     remain
      */
     default Applied orThrow() {
-        return match(
-                a -> a,
-                f -> {
-                    throw new RunFailedException(f.toString());
-                },
-                c -> {
-                    throw new RunFailedException(c.toString());
-                });
+        if (this instanceof Applied applied) {
+            return applied;
+        }
+        throw new RunFailedException(this);
     }
 }

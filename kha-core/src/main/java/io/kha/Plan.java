@@ -6,6 +6,7 @@ import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.document.StepsText;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Fleet;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -304,6 +305,11 @@ public final class Plan {
     /** Errors and warnings. A plan with errors cannot be applied. */
     public List<Problem> problems() {
         return problems;
+    }
+
+    /** The {@link #problems()} with their codes, in the same order. */
+    public List<Diagnostic> diagnostics() {
+        return Diagnostics.all(ErrorCode.UNKNOWN, problems);
     }
 
     /** The errors among the problems. The plan can be applied if there are none. */

@@ -16,6 +16,15 @@ public record Report(List<String> checks, List<Finding> findings) {
         findings = List.copyOf(findings);
     }
 
+    /** The {@link #findings()} with their codes, in the same order. */
+    public List<Diagnostic> diagnostics() {
+        return findings.stream()
+                .map(it -> Diagnostic.of(
+                        ErrorCode.UNKNOWN,
+                        new Problem(Problem.Severity.valueOf(it.severity().name()), it.host(), it.what(), it.remedy())))
+                .toList();
+    }
+
     /** Returns whether no finding is an error. Warnings do not count. */
     public boolean healthy() {
         return findings.stream().noneMatch(f -> f.severity() == Finding.Severity.ERROR);
@@ -36,7 +45,7 @@ public record Report(List<String> checks, List<Finding> findings) {
      */
     public Report orThrow() {
         if (!healthy()) {
-            throw new RunFailedException(toString());
+            throw new RunFailedException(this);
         }
         return this;
     }
