@@ -35,6 +35,7 @@
     <!-- "provided" keeps Temporal off the class path of the other examples; bin/fleet adds target/temporal-classpath. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-test-server</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.1.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-tree</artifactId><version>9.9.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>
   </dependencies>

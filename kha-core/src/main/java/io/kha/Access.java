@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * @param kubeconfig the kubeconfig of an administrator; its server is the cluster's endpoint, or a master if only nodes reach the
  *     endpoint ({@link Endpoint#isLocal})
  */
-public record Access(Secret kubeconfig) {
+public record Access(Secret kubeconfig) implements JsonDocument {
     /**
      * Writes the kubeconfig to a file that only its owner can read, and makes the file's folder if need be. A kubeconfig that is there, such as
      * {@code ~/.kube/config}, keeps its other clusters and its current context; its comments are lost, as with kubectl. This

@@ -5,6 +5,7 @@ import io.kha.internal.bundle.BundleText;
 import io.kha.internal.bundle.Entry;
 import io.kha.internal.bundle.Index;
 import io.kha.internal.bundle.Wishes;
+import io.kha.internal.document.Forms;
 import io.kha.internal.operations.BundleRun;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Libraries;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One file with the programs, images, charts and manifests that a definition would download, for a site without Internet. There, {@link
@@ -24,7 +26,7 @@ import java.util.function.Consumer;
  * System.out.print(Bundle.write(cluster, Path.of("prod.bundle"), o -> o.architectures("amd64", "arm64")));
  * }</pre>
  */
-public final class Bundle {
+public final class Bundle implements JsonDocument {
     private final Path file;
     private final Index index;
 
@@ -154,8 +156,14 @@ public final class Bundle {
     }
 
     /** Returns its list of files with their digests, its packages and its warnings as JSON. */
+    @Override
     public String toJson() {
         return index.json();
+    }
+
+    @Override
+    public Map<String, @Nullable Object> toMap() {
+        return Forms.parsed(toJson());
     }
 
     /** Returns its content, the packages and the warnings, for a person. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** A certificate in a file on a host. Immutable. */
-public final class CertificateStatus {
+public final class CertificateStatus implements JsonDocument {
     private final String host;
     private final String file;
     private final X509Certificate certificate;

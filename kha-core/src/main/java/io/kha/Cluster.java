@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
  * The definition of a cluster: its hosts, versions, addresses and networks. Always valid: building one throws an
  * {@link InvalidClusterException} with all problems at once. Immutable and thread-safe. Clusters are equal if their definitions are.
  */
-public final class Cluster {
+public final class Cluster implements JsonDocument {
     final Draft draft;
     final Sources sources;
     private final Derived derived;

@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.document.StatusDocument;
+import io.kha.internal.document.Forms;
 import io.kha.internal.document.StatusText;
 import io.kha.internal.engine.Redactor;
 import io.kha.internal.util.Shown;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a cluster, as {@link Kha#status} read it: hosts and nodes, leaders, etcd and certificates. {@link Kha#verify} checks much
  * more. An unknown value is empty. Contains no secret. Immutable.
  */
-public final class ClusterStatus {
+public final class ClusterStatus implements JsonDocument {
     private final String cluster;
     private final Instant at;
     private final List<HostStatus> hosts;
@@ -153,8 +153,9 @@ public final class ClusterStatus {
     }
 
     /** Returns this status as JSON. docs/guides/operate/status.md lists the keys. Unknown values are null. */
+    @Override
     public String toJson() {
-        return StatusDocument.write(this);
+        return Forms.indented(this) + "\n";
     }
 
     /** Returns this status as a table for people, at most 80 columns wide. Longer values are shortened. */

@@ -10,7 +10,7 @@ import java.util.List;
  * @param report what {@link Kha#verify} finds
  * @param missing what the archive lacks and why, such as a host that does not answer
  */
-public record Diagnosis(Path file, Report report, List<String> missing) {
+public record Diagnosis(Path file, Report report, List<String> missing) implements JsonDocument {
     public Diagnosis {
         missing = List.copyOf(missing);
     }

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A {@link Problem}, {@link Failure} or {@link Finding} with its {@link ErrorCode}, for programs to act on. Immutable. */
-public final class Diagnostic {
+public final class Diagnostic implements JsonDocument {
     private final ErrorCode code;
     private final Problem problem;
     private final Position position;

@@ -1,11 +1,11 @@
 package io.kha;
 
 import io.kha.internal.bundle.BundleText;
-import io.kha.internal.util.JsonTrees;
+import io.kha.internal.document.Forms;
 import java.util.List;
 
 /** What {@link Bundle#probe(Cluster)} has found. Its texts are for people, and have no secret. Immutable. */
-public final class DownloadReport {
+public final class DownloadReport implements JsonDocument {
     private final List<String> found;
     private final List<String> failures;
     private final List<Problem> warnings;
@@ -37,12 +37,9 @@ public final class DownloadReport {
     }
 
     /** Returns {@code passed}, {@code found}, {@code failures} and {@code warnings} as JSON. */
+    @Override
     public String toJson() {
-        var root = JsonTrees.JSON.createObjectNode().put("passed", passed());
-        found.forEach(root.putArray("found")::add);
-        failures.forEach(root.putArray("failures")::add);
-        BundleText.addWarnings(root, warnings);
-        return root.toPrettyString().replace("\r\n", "\n") + "\n";
+        return Forms.indented(this).replace("\r\n", "\n") + "\n";
     }
 
     /** Returns the report for a person. */

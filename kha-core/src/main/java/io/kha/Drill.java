@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A plan for showing that a cluster is highly available: parts that are stopped one after the other, and put back once another host has taken
  * over. {@link Kha#drill} makes one, {@link Kha#run(Drill)} does what it says. Immutable.
  */
-public final class Drill {
+public final class Drill implements JsonDocument {
     /** Each leading kube-controller-manager, until the last one must take over. */
     public static final String CONTROLLER_MANAGER = "controller-manager";
 

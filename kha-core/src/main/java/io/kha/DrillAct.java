@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What happened while a drill had one part of a cluster stopped. Immutable. */
-public final class DrillAct {
+public final class DrillAct implements JsonDocument {
     /** A change of the VIP takes less than half of this. */
     private static final Duration LONGEST_OUTAGE = Duration.ofSeconds(10);
 

@@ -1,8 +1,8 @@
 package io.kha;
 
-import io.kha.internal.document.DrillDocument;
 import io.kha.internal.document.DrillPage;
 import io.kha.internal.document.DrillText;
+import io.kha.internal.document.Forms;
 import io.kha.internal.model.Requests;
 import io.kha.internal.model.Term;
 import io.kha.internal.util.Shown;
@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What a drill has shown of a cluster: who took over and after how long, and what users of the API noticed. Immutable. */
-public final class DrillReport {
+public final class DrillReport implements JsonDocument {
     private final String cluster;
     private final Instant began;
     private final Instant ended;
@@ -143,8 +143,9 @@ public final class DrillReport {
     }
 
     /** Returns this report as JSON, with the names of the accessors as keys. */
+    @Override
     public String toJson() {
-        return DrillDocument.write(this);
+        return Forms.indented(this);
     }
 
     /** Returns this report as one HTML page with a time line, which needs no other file. */

@@ -1,5 +1,7 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -131,6 +133,7 @@ public final class ErrorCode implements Serializable {
     }
 
     /** Returns the code with this id, or {@link #UNKNOWN} if this version of kha has none. */
+    @JsonCreator
     public static ErrorCode of(String id) {
         return ALL.getOrDefault(id, UNKNOWN);
     }
@@ -155,6 +158,7 @@ public final class ErrorCode implements Serializable {
     }
 
     /** Returns the {@link #id()}. */
+    @JsonValue
     @Override
     public String toString() {
         return id;

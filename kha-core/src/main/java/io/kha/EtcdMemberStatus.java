@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The state of an etcd member, as the members report it. An unknown value is empty. Immutable. */
-public final class EtcdMemberStatus {
+public final class EtcdMemberStatus implements JsonDocument {
     private final Builder values;
 
     private EtcdMemberStatus(Builder values) {

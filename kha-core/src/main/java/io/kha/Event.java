@@ -6,7 +6,7 @@ import java.time.Duration;
  * Something that happened during an apply. The thread that called {@link Kha#apply(Plan, Consumer) apply} receives the events, one at a
  * time, and in order for each host. Later versions may add kinds of events, so handle unknown ones. Events contain no secrets.
  */
-public interface Event {
+public interface Event extends JsonDocument {
 
     /** The name of the host; empty for the progress of a download, whose step is {@code downloads}. */
     String host();

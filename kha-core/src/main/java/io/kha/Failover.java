@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Something that a drill stopped on a host, and the host that took over. Immutable. */
-public final class Failover {
+public final class Failover implements JsonDocument {
     private final String from;
     private final Instant at;
     private final @Nullable String to;

@@ -1,10 +1,9 @@
 package io.kha;
 
-import io.kha.internal.document.StatusDocument;
 import java.util.OptionalInt;
 
 /** The state of a cluster, and how many failures its control plane can take now. Immutable. */
-public final class Health {
+public final class Health implements JsonDocument {
     /** What somebody on call has to know. Of those that apply, a cluster has the first. */
     public enum State {
         /** The API does not serve. */
@@ -61,8 +60,9 @@ public final class Health {
     }
 
     /** Returns these values as JSON, with the names of the accessors as keys. An unknown number is null. */
+    @Override
     public String toJson() {
-        return StatusDocument.write(this);
+        return JsonDocument.super.toJson();
     }
 
     /** Returns one line, such as {@code DEGRADED, can take no failure: 2 of 3 etcd members work}. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * informs; an apply is bound by the plan's steps. Immutable. It has no secret, and control characters are escaped. Later versions can add
  * kinds.
  */
-public final class Highlight {
+public final class Highlight implements JsonDocument {
     /** What the plan is for, unless it changes a running cluster: the subject is build, adopt, reset, rotate or restore. */
     public static final String PURPOSE = "purpose";
 

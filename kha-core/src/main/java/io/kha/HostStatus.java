@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a host, as the host itself and the Kubernetes API report it. An unknown value is empty. Immutable. */
-public final class HostStatus {
+public final class HostStatus implements JsonDocument {
     private final Builder values;
 
     private HostStatus(Builder values) {

@@ -9,7 +9,7 @@ import java.time.Instant;
  * The command that makes a host a worker of a cluster, for hosts that kha does not reach. Whoever has the text can join hosts until the
  * command {@link #ends() ends}. Immutable. {@link #toString()} does not show the token.
  */
-public final class JoinCommand {
+public final class JoinCommand implements JsonDocument {
     private final String command;
     private final JoinToken token;
 

@@ -10,7 +10,7 @@ import java.util.Objects;
  *
  * @see Kha#snapshots
  */
-public final class KeptSnapshot {
+public final class KeptSnapshot implements JsonDocument {
     private final Host master;
     private final SnapshotName name;
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The base class of kha's exceptions. Thrown when a call cannot start or has no result. A step that fails during an apply is not thrown but
  * returned, as {@link Outcome.Failed}.
  */
-public class KhaException extends RuntimeException {
+public class KhaException extends RuntimeException implements JsonDocument {
     private static final long serialVersionUID = 1L;
 
     private final ErrorCode code;

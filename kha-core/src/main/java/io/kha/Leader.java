@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** The leader of a component that runs on several hosts while one of them leads, or the master that holds the VIP. Immutable. */
-public final class Leader {
+public final class Leader implements JsonDocument {
     /** kube-controller-manager. */
     public static final String CONTROLLER_MANAGER = "controller-manager";
 

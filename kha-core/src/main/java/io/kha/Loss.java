@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * One thing that applying a plan destroys; see {@link Plan#destroys()}. Control characters in the texts are escaped. Immutable. Later
  * versions of kha may add kinds.
  */
-public final class Loss {
+public final class Loss implements JsonDocument {
     /** A host is wiped: the cluster's keys, files and pods on it are deleted. The name is the host's. */
     public static final String HOST = "host";
 

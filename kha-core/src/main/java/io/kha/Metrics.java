@@ -26,7 +26,7 @@ import java.util.UUID;
  *
  * <pre>{@code Metrics.of(kha.status(cluster)).with(kha.verify(cluster)).with(kha.plan(cluster)).write(file);}</pre>
  */
-public final class Metrics {
+public final class Metrics implements JsonDocument {
     /**
      * One value.
      *

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** How an apply ended: {@link Applied}, {@link Failed} or {@link Cancelled}. */
-public sealed interface Outcome {
+public sealed interface Outcome extends JsonDocument {
 
     /**
      * Every step of the plan is applied and checked. Steps for hosts that were allowed to be absent and did not answer are left out.

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.definition.NormalForm;
+import io.kha.internal.document.Forms;
 import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.PlanOrigin;
@@ -21,9 +22,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The changes that an apply will make. {@link Kha#plan} reads the hosts to create a plan, and changes none of them. Immutable. */
-public final class Plan {
+public final class Plan implements JsonDocument {
     private static final int SUMMARY_WIDTH = 80;
     private static final int SUMMARY_ADDRESSES = 10;
     private static final Set<String> OF_THE_DEFINITION = Set.of(Highlight.PURPOSE, Highlight.EDIT, Highlight.REVERT);
@@ -138,6 +140,7 @@ public final class Plan {
      * an edited file it quotes the changed lines and those around them, as they were on the host. A long diff that is nearly
      * the same on several hosts is written once. Equal plans give equal text.
      */
+    @Override
     public String toJson() {
         return new PlanDocument(
                         format(),
@@ -154,6 +157,11 @@ public final class Plan {
                         problems,
                         steps)
                 .write();
+    }
+
+    @Override
+    public Map<String, @Nullable Object> toMap() {
+        return Forms.parsed(toJson());
     }
 
     /** Returns a plan with other steps and problems, for the same cluster and with the same identity and format. It is not a saved plan. With other steps it loses the highlights that speak of steps. */

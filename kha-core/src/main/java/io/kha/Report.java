@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param checks the ids of the checks that were made
  * @param findings the problems that were found
  */
-public record Report(List<String> checks, List<Finding> findings) {
+public record Report(List<String> checks, List<Finding> findings) implements JsonDocument {
     public Report {
         checks = checks instanceof CheckIds ? checks : List.copyOf(checks);
         findings = List.copyOf(findings);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** One apply in a cluster's history, with the definition that it has applied. Immutable. See {@link Kha#history(Cluster)}. */
-public final class Revision {
+public final class Revision implements JsonDocument {
     private final History.Entry entry;
 
     Revision(History.Entry entry) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An {@link Event} with its time, its cluster and its run, for {@link Kha.Builder#listener}. Immutable. */
-public final class RunEvent {
+public final class RunEvent implements JsonDocument {
     private final String cluster;
     private final String run;
     private final Instant time;

@@ -1,12 +1,13 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * A token, password or private key that must not appear in any output. {@link #toString()} returns a mask, and a secret cannot be
- * serialized. Comparing two secrets takes constant time. Immutable and thread-safe.
+ * A token, password or private key that must not appear in any output. {@link #toString()} returns a mask, which is also all that
+ * Jackson writes. Comparing two secrets takes constant time. Immutable and thread-safe.
  */
 public final class Secret {
     private final byte[] bytes;
@@ -45,6 +46,7 @@ public final class Secret {
         return Arrays.hashCode(bytes);
     }
 
+    @JsonValue
     @Override
     public String toString() {
         return "******";

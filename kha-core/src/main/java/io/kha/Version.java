@@ -1,5 +1,7 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.kha.internal.util.Shown;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +23,7 @@ public final class Version implements Comparable<Version> {
      *
      * @throws IllegalArgumentException if the text has another form
      */
+    @JsonCreator
     public static Version parse(String text) {
         return read(text)
                 .orElseThrow(() -> new IllegalArgumentException("not a Kubernetes version: " + Shown.quoted(text)
@@ -70,6 +73,7 @@ public final class Version implements Comparable<Version> {
     }
 
     /** The version without a leading {@code v}. */
+    @JsonValue
     @Override
     public String toString() {
         return semver.getVersion();

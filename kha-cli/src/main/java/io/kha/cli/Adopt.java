@@ -41,8 +41,9 @@ final class Adopt extends HostsCommand {
             var last = kha.history(Host.of(master).port(port)).stream().findFirst();
             if (last.isPresent()) {
                 Files.writeString(file, last.get().definition(), StandardOpenOption.CREATE_NEW);
-                terminal().out().println("Wrote " + file + " from the cluster's history. Read it, then run kha plan.");
-                terminal().out().print("  revision " + last.get() + "\n" + History.needs(last.get(), terminal()));
+                people().println("Wrote " + file + " from the cluster's history. Read it, then run kha plan.");
+                people().print("  revision " + last.get() + "\n" + History.needs(last.get(), terminal()));
+                document(Map.of("file", file.toString(), "revision", last.get()));
                 return Main.DONE;
             }
             var cluster = kha.adopt(Host.of(master).port(port), Wording.COMMAND);
@@ -54,13 +55,13 @@ final class Adopt extends HostsCommand {
                 return Map.of("file", name);
             });
             Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+            var missing = secrets.stream().map(Path::toString).toList();
+            document(Map.of("file", file.toString(), "problems", cluster.warnings(), "secretFiles", missing));
         }
-        terminal().out().println("Wrote " + file + ". Read it, then run kha plan.");
+        people().println("Wrote " + file + ". Read it, then run kha plan.");
         if (!secrets.isEmpty()) { // a warning has told what they are
-            terminal()
-                    .out()
-                    .println("kha has not copied its secrets. The warnings say what they are. First put them into:");
-            secrets.forEach(secret -> terminal().out().println("  " + secret));
+            people().println("kha has not copied its secrets. The warnings say what they are. First put them into:");
+            secrets.forEach(secret -> people().println("  " + secret));
         }
         return Main.DONE;
     }

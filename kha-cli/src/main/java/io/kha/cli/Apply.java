@@ -2,6 +2,7 @@ package io.kha.cli;
 
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.MaintenanceWindow;
@@ -50,6 +51,7 @@ final class Apply extends ChangingCommand {
         cancellation(); // a wrong window is told before any host is asked
         if (saved != null && saved.toString().matches(".*\\.ya?ml")) {
             throw new KhaException(
+                    ErrorCode.INVALID_CALL,
                     "a saved plan was expected, not " + saved + ". For a definition, run kha apply --file " + saved);
         }
     }
@@ -67,7 +69,7 @@ final class Apply extends ChangingCommand {
     @Override
     Plan plan(Kha kha, Cluster cluster) {
         if (saved != null && absent.names().length > 0) {
-            throw new KhaException("a saved plan says which hosts may be absent: give --absent to kha plan");
+            throw new KhaException(ErrorCode.INVALID_CALL, "a saved plan says which hosts may be absent: give --absent to kha plan");
         }
         return saved == null ? kha.plan(cluster, absent.names()) : Plan.read(cluster, saved);
     }

@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Loss;
 import io.kha.Plan;
@@ -41,7 +42,7 @@ final class Approval {
 
     private void require(Terminal terminal, String cluster, boolean destroys, String options) throws IOException {
         if (name != null && !name.equals(cluster)) {
-            throw new KhaException("Nothing was changed: --confirm names " + name + ", but the definition is that of "
+            throw new KhaException(ErrorCode.INVALID_CALL, "Nothing was changed: --confirm names " + name + ", but the definition is that of "
                     + cluster + ".");
         }
         if (name != null || (yes && !destroys)) {
@@ -56,11 +57,11 @@ final class Approval {
         terminal.err().flush();
         var answer = terminal.in().readLine();
         if (answer == null) {
-            throw new KhaException("\nNothing was changed, because nobody answered. To go on without a question, add "
+            throw new KhaException(ErrorCode.CANCELLED, "\nNothing was changed, because nobody answered. To go on without a question, add "
                     + options + ".");
         }
         if (!answer.strip().equals(destroys ? cluster : "yes")) {
-            throw new KhaException("Nothing was changed.");
+            throw new KhaException(ErrorCode.CANCELLED, "Nothing was changed.");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -42,13 +43,13 @@ final class BackupCommand extends ClusterCommand {
     @Override
     void checkOptions() {
         if (snapshot != null && survivor != null) {
-            throw new KhaException("a backup has one source: give either --snapshot or --survivor");
+            throw new KhaException(ErrorCode.INVALID_CALL, "a backup has one source: give either --snapshot or --survivor");
         }
-        if (BackupKey.isStream(target) && json) {
-            throw new KhaException("the backup and --json cannot share standard output: name a file, or drop --json");
+        if (BackupKey.isStream(target) && json()) {
+            throw new KhaException(ErrorCode.INVALID_CALL, "the backup and --json cannot share standard output: name a file, or drop --json");
         }
         if (BackupKey.isStream(target) && !terminal().window().equals(Window.NONE)) {
-            throw new KhaException("a backup is not written to a terminal: name a file, or add a pipe");
+            throw new KhaException(ErrorCode.INVALID_CALL, "a backup is not written to a terminal: name a file, or add a pipe");
         }
     }
 
@@ -71,7 +72,7 @@ final class BackupCommand extends ClusterCommand {
         }
         result(
                 "Wrote and checked " + target + ".",
-                () -> document(Map.of("file", target.toString(), "snapshotBytes", size)));
+                Map.of("file", target.toString(), "snapshotBytes", size));
         return Main.DONE;
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Backup;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Secret;
 import java.io.IOException;
@@ -38,6 +39,7 @@ final class BackupKey {
             var bytes = in.readNBytes(16 << 20);
             if (in.read() >= 0) {
                 throw new KhaException(
+                        ErrorCode.INVALID_FILE,
                         key + " has more than 16 MiB: give --encryption-key the file with the passphrase");
             }
             return backup.encrypted(Secret.of(bytes));

@@ -3,6 +3,7 @@ package io.kha.cli;
 import io.kha.Bundle;
 import io.kha.Cluster;
 import io.kha.Downloads;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,32 +67,29 @@ final class BundleCommand extends Subcommand {
                     "Write no bundle: try every address, digest, archive and image. Needs no host. Exits with 2 if one fails.")
     private boolean probe;
 
-    @Option(names = "--json", description = "Print the result as JSON, and all else to standard error.")
-    private boolean json;
-
     @Override
     public Integer call() {
         if (probe) {
             return probed();
         }
         var bundle = check ? checked() : written();
-        terminal().out().println((json ? bundle.toJson() : terminal().shown(bundle)).stripTrailing());
+        result(bundle, bundle);
         return Main.DONE;
     }
 
     private int probed() {
         if (check || target != null) {
-            throw new KhaException("--probe uses no bundle: leave out the file and --check");
+            throw new KhaException(ErrorCode.INVALID_CALL, "--probe uses no bundle: leave out the file and --check");
         }
         var cluster = definition();
         var report = Interruption.interrupts(() -> Bundle.probe(cluster, this::options));
-        terminal().out().println((json ? report.toJson() : terminal().shown(report)).stripTrailing());
+        result(report, report);
         return report.passed() ? Main.DONE : Main.DIFFERS;
     }
 
     private Bundle checked() {
         if (helm != null || !architectures.isEmpty() || !images.isEmpty() || !leftOut.isEmpty()) {
-            throw new KhaException("--check writes nothing: leave out --arch, --image, --without-image and --helm");
+            throw new KhaException(ErrorCode.INVALID_CALL, "--check writes nothing: leave out --arch, --image, --without-image and --helm");
         }
         var bundle = target != null ? target : named(definition());
         terminal().err().println("checking the digests in " + bundle);
@@ -108,7 +106,7 @@ final class BundleCommand extends Subcommand {
         return cluster.downloads()
                 .flatMap(Downloads::bundle)
                 .orElseThrow(() ->
-                        new KhaException("the definition names no bundle: give a file, as in kha bundle prod.bundle"));
+                        new KhaException(ErrorCode.INVALID_CALL, "the definition names no bundle: give a file, as in kha bundle prod.bundle"));
     }
 
     private void options(Bundle.Options options) {

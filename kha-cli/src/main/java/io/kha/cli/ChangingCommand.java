@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -103,10 +102,9 @@ abstract class ChangingCommand extends ClusterCommand {
 
     private int apply(Kha kha, Plan plan) throws IOException {
         if (!plan.errors().isEmpty()) {
-            result(
-                    plan.summary(),
-                    () -> document(
-                            Map.of("outcome", "refused", "changes", earlierChanges, "problems", plan.problems())));
+            var refusal = new KhaException(plan.diagnostics(), "the plan has errors", null).toMap();
+            refusal.putAll(Map.of("outcome", "refused", "changes", earlierChanges, "problems", plan.problems()));
+            result(plan.summary(), refusal);
             return Main.FAILED;
         }
         if (plan.isEmpty() || plan.isForAnotherDefinition()) { // nothing to approve
@@ -127,7 +125,7 @@ abstract class ChangingCommand extends ClusterCommand {
         people().print(shown(plan, diff));
         approval.require(terminal(), plan, accepted);
         return Interruption.cancels(terminal().err(), cancellation(), cancellation -> {
-            var progress = json || log.verbose || !System.out.equals(people())
+            var progress = json() || log.verbose || !System.out.equals(people())
                     ? Progress.to(people())
                     : Progress.console(terminal().window().columns());
             applying = true;
@@ -153,7 +151,10 @@ abstract class ChangingCommand extends ClusterCommand {
             earlierChanges += applied.changes();
             people().println(terminal().shown(text).stripTrailing() + "\n");
         } else {
-            result(text, () -> document(fields(outcome)));
+            var document = outcome.toMap();
+            int changes = outcome.match(Outcome.Applied::changes, Outcome.Failed::changes, Outcome.Cancelled::changes);
+            document.put("changes", earlierChanges + changes);
+            result(text, document);
         }
         if (page != null) {
             try {
@@ -162,24 +163,5 @@ abstract class ChangingCommand extends ClusterCommand {
                 terminal().err().println("The page " + page + " could not be written: " + e.getMessage());
             }
         }
-    }
-
-    private Map<String, Object> fields(Outcome outcome) {
-        return outcome.match(
-                applied -> Map.of("outcome", "applied", "changes", earlierChanges + applied.changes()),
-                failed -> Map.of(
-                        "outcome", "failed", "changes", earlierChanges + failed.changes(), "failure", failed.failure()),
-                cancelled -> cancelled
-                        .reason()
-                        .<Map<String, Object>>map(why -> Map.of(
-                                "outcome",
-                                "cancelled",
-                                "changes",
-                                earlierChanges + cancelled.changes(),
-                                "problems",
-                                Stream.concat(Stream.of(why), cancelled.remaining().postponed().stream())
-                                        .distinct()
-                                        .toList()))
-                        .orElse(Map.of("outcome", "cancelled", "changes", earlierChanges + cancelled.changes())));
     }
 }

@@ -1,9 +1,7 @@
 package io.kha.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Plan;
@@ -11,15 +9,12 @@ import io.kha.Report;
 import io.kha.RunEvent;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -35,9 +30,6 @@ abstract class ClusterCommand extends HostsCommand {
             names = "--simulated",
             description = "Use hosts in memory, which last as long as this command. No real host is contacted.")
     private boolean simulated;
-
-    @Option(names = "--json", description = "Print the result as JSON, and all else to standard error.")
-    boolean json;
 
     /** Whether an apply has begun, which shows its downloads itself. */
     boolean applying;
@@ -79,7 +71,7 @@ abstract class ClusterCommand extends HostsCommand {
     @Override
     final int execute() throws IOException {
         if (simulated && simulatedIn.isGiven()) {
-            throw new KhaException("--simulated forgets its hosts, and --simulated-in keeps them: give one of the two");
+            throw new KhaException(ErrorCode.INVALID_CALL, "--simulated forgets its hosts, and --simulated-in keeps them: give one of the two");
         }
         checkOptions();
         boolean builds = simulated && needsCluster();
@@ -130,44 +122,14 @@ abstract class ClusterCommand extends HostsCommand {
                 + "): Kubernetes " + versions.get(index) + "\n");
     }
 
-    /** Where text for people goes. */
-    final PrintStream people() {
-        return json ? terminal().err() : terminal().out();
-    }
-
-    final void result(Object text, Supplier<String> document) {
-        verbatim(terminal().shown(text), () -> marked(document.get()));
-    }
-
-    /** A script that reads only standard output has to see that the result is not of real hosts. */
-    private String marked(String document) {
-        return isSimulated() && document.startsWith("{")
-                ? "{\n  \"simulated\" : true," + document.substring(1)
-                : document;
-    }
-
     /** Prints a report, and returns its exit code. */
     final int reported(Report report) {
-        var tree = new ObjectMapper()
-                .<ObjectNode>valueToTree(
-                        Map.of("healthy", report.healthy(), "checks", report.checks(), "findings", report.findings()));
-        report.health().ifPresent(health -> tree.putRawValue("health", new RawValue(health.toJson())));
-        result(report, tree::toPrettyString);
+        result(report, report);
         return report.healthy() ? Main.DONE : Main.DIFFERS;
-    }
-
-    /** For a result with lines that must stay whole. */
-    final void verbatim(String text, Supplier<String> document) {
-        terminal().out().println((json ? document.get() : text).stripTrailing());
     }
 
     /** A diff has the lines of files and commands, which a break would falsify. */
     final String shown(Plan plan, boolean diff) {
         return diff ? plan.diff() : terminal().shown(plan.summary());
-    }
-
-    /** Takes maps, lists and records. */
-    static String document(Object value) {
-        return new ObjectMapper().valueToTree(value).toPrettyString();
     }
 }

@@ -3,7 +3,6 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.Kha;
 import java.nio.file.Path;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -18,15 +17,9 @@ final class Diagnose extends ClusterCommand {
     @Override
     int run(Kha kha, Cluster cluster) {
         var diagnosis = kha.diagnose(cluster, target);
-        result(
-                diagnosis,
-                () -> document(Map.of(
-                        "file",
-                        target.toString(),
-                        "missing",
-                        diagnosis.missing(),
-                        "findings",
-                        diagnosis.report().findings())));
+        var document = diagnosis.toMap();
+        document.put("file", target.toString()); // as it was typed
+        result(diagnosis, document);
         return Main.DONE;
     }
 }

@@ -47,7 +47,7 @@ final class DrillCommand extends ClusterCommand {
         approval.require(terminal(), cluster.name());
         var report = Interruption.cancels(terminal().err(), cancellation -> {
             var ended = kha.run(drill, people()::println, cancellation);
-            result(ended, ended::toJson);
+            result(ended, ended);
             return ended;
         });
         if (page != null) {

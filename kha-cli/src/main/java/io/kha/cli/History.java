@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -8,8 +9,6 @@ import io.kha.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -43,9 +42,6 @@ final class History extends HostsCommand {
     @Option(names = "--revision", paramLabel = "N", description = "Print the definition of this apply.")
     private @Nullable Integer number;
 
-    @Option(names = "--json", description = "Print the result as JSON, and all else to standard error.")
-    private boolean json;
-
     @Mixin
     private Login login = new Login();
 
@@ -57,30 +53,25 @@ final class History extends HostsCommand {
     @Override
     int execute() throws IOException {
         var all = revisions();
-        var out = terminal().out();
         if (number == null) {
             var lines = all.stream().map(Revision::toString).collect(Collectors.joining("\n"));
-            out.println(
-                    json
-                            ? ClusterCommand.document(
-                                    all.stream().map(History::fields).toList())
-                            : all.isEmpty() ? "There is no history. It begins with the next apply." : lines);
+            verbatim(all.isEmpty() ? "There is no history. It begins with the next apply." : lines, all);
             return Main.DONE;
         }
         int wanted = number;
         var revision = all.stream()
                 .filter(each -> each.number() == wanted)
                 .findFirst()
-                .orElseThrow(() -> new KhaException("the history has no revision " + wanted + ", only "
+                .orElseThrow(() -> new KhaException(ErrorCode.NOT_FOUND, "the history has no revision " + wanted + ", only "
                         + all.stream().map(Revision::number).toList()));
-        terminal().printFile(json ? ClusterCommand.document(fields(revision)) + "\n" : revision.definition());
+        printFile(revision.definition(), revision);
         terminal().err().print(needs(revision, terminal()));
         return Main.DONE;
     }
 
     private List<Revision> revisions() throws IOException {
         if (backup != null && master != null) {
-            throw new KhaException("name a master or a backup, not both");
+            throw new KhaException(ErrorCode.INVALID_CALL, "name a master or a backup, not both");
         }
         if (backup != null) {
             return Kha.history(key.from(backup, terminal()), Wording.COMMAND);
@@ -104,18 +95,5 @@ final class History extends HostsCommand {
                 : revision.needs().entrySet().stream()
                         .map(need -> terminal.shown("  " + need.getKey() + ": " + need.getValue()) + "\n")
                         .collect(Collectors.joining("", "The definition needs what the history does not have:\n", end));
-    }
-
-    private static Map<String, Object> fields(Revision it) {
-        return new TreeMap<>(Map.of(
-                "number", it.number(),
-                "time", it.time().toString(),
-                "author", it.author(),
-                "khaVersion", it.khaVersion(),
-                "khaBuild", it.khaBuild(),
-                "operation", it.operation(),
-                "ended", it.ended(),
-                "definition", it.definition(),
-                "needs", it.needs()));
     }
 }

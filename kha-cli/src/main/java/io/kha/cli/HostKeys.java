@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -23,15 +24,17 @@ final class HostKeys extends Subcommand {
     public Integer call() throws InterruptedException {
         if (simulatedIn.folder(terminal()).isPresent()) {
             terminal().err().println("The hosts are simulated" + simulatedIn.reminder() + ", and have no keys.");
+            document(Map.of("simulated", true, "unknown", Map.of()));
             return Main.DONE;
         }
         var unknown = login.ssh(terminal().environment()).unknownHostKeys(definition());
-        unknown.forEach((address, key) -> terminal().out().println(address + " " + key));
+        unknown.forEach((address, key) -> people().println(address + " " + key));
         terminal().err().println(unknown.isEmpty() ? "The keys of all hosts are known." : """
 
                 Compare each with what this prints on the host's own console:
                   ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
                 Then give --pin ADDRESS=SHA256:.. to kha, or log in once with ssh.""");
+        document(Map.of("unknown", unknown));
         return unknown.isEmpty() ? Main.DONE : Main.DIFFERS;
     }
 }

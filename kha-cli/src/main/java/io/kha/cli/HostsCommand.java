@@ -21,6 +21,7 @@ abstract class HostsCommand extends Subcommand {
 
     abstract int execute() throws IOException;
 
+    @Override
     boolean isSimulated() {
         return simulatedIn.folder(terminal()).isPresent();
     }

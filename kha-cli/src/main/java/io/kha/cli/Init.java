@@ -1,14 +1,18 @@
 package io.kha.cli;
 
 import io.kha.Definition;
+import io.kha.ErrorCode;
 import io.kha.Inventory;
 import io.kha.KhaException;
+import io.kha.Problem;
 import io.kha.Wording;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -56,30 +60,31 @@ final class Init extends Subcommand {
     public Integer call() throws IOException {
         var file = onlyFile();
         if (Files.exists(file)) {
-            throw new KhaException(file + " exists, and kha does not overwrite it: name another file with --file");
+            throw new KhaException(ErrorCode.LOCAL_IO, file + " exists, and kha does not overwrite it: name another file with --file");
         }
         var text = resource("cluster.yaml");
+        List<Problem> warnings = List.of();
         if (inventory != null) {
             var found = Inventory.read(inventory, Wording.COMMAND);
             found = masters == null ? found : found.mastersFrom(masters);
             found = workers == null ? found : found.workersFrom(workers);
             found = etcd == null ? found : found.etcdFrom(etcd);
             var made = found.convert(Definition.parse(text));
-            made.warnings()
-                    .forEach(warning -> terminal().err().println(terminal().shown(warning)));
-            terminal().out().print(made.summary());
+            warnings = made.warnings();
+            warnings.forEach(warning -> terminal().err().println(terminal().shown(warning)));
+            people().print(made.summary());
             text = resource("from-inventory.yaml") + Definition.toYaml(made.cluster());
         } else if (masters != null || workers != null || etcd != null) {
             throw new KhaException(
+                    ErrorCode.INVALID_CALL,
                     "--masters, --workers and --etcd name groups of an inventory: give it with --inventory");
         }
         Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
-        terminal()
-                .out()
-                .println("Wrote " + file
+        people().println("Wrote " + file
                         + (inventory == null
                                 ? ". Put your hosts and networks into it, then run kha plan.\nTo try it as it is, run kha apply --simulated."
                                 : ". Check its name, roles, version and network, then run kha plan."));
+        document(Map.of("file", file.toString(), "problems", warnings));
         return Main.DONE;
     }
 

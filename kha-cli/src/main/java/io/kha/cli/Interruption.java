@@ -8,7 +8,17 @@ import java.util.function.Supplier;
 
 /** Turns Ctrl-C and SIGTERM into a cancellation, and keeps the JVM alive until the work has stopped and said where. */
 final class Interruption {
+    private static volatile CompletableFuture<Boolean> latest = CompletableFuture.completedFuture(true);
+
     private Interruption() {}
+
+    /** Runs when the JVM ends, once the work has stopped. */
+    static void atExit(Runnable last) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            latest.join();
+            last.run();
+        }));
+    }
 
     static <T> T cancels(PrintStream err, Function<Cancellation, T> work) {
         return cancels(err, Cancellation.create(), work);
@@ -46,6 +56,7 @@ final class Interruption {
                 ended.join();
             }
         }));
+        latest = ended;
         try {
             return work.get();
         } finally {

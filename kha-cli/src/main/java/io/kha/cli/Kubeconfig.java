@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Problem;
@@ -56,6 +57,7 @@ final class Kubeconfig extends ClusterCommand {
         boolean real = !isSimulated();
         if (!real && !BackupKey.isStream(target) && Files.exists(target)) {
             throw new KhaException(
+                    ErrorCode.LOCAL_IO,
                     target + " exists, and a simulated cluster must not replace a real one there: name a new file");
         }
         var access = person == null
@@ -71,7 +73,7 @@ final class Kubeconfig extends ClusterCommand {
         }
         if (BackupKey.isStream(target)) {
             var text = access.kubeconfig().revealText();
-            terminal().printFile(json ? document(Map.of("kubeconfig", text)) + "\n" : text);
+            printFile(text, Map.of("kubeconfig", text));
             return Main.DONE;
         }
         var warnings = new ArrayList<Problem>();
@@ -82,7 +84,7 @@ final class Kubeconfig extends ClusterCommand {
                         + (real
                                 ? ". Try:\n  kubectl --kubeconfig " + target + " --context " + context + " get nodes"
                                 : ". kubectl cannot reach simulated hosts; kha status shows the nodes."),
-                () -> document(Map.of("file", target.toString(), "context", context, "problems", warnings)));
+                Map.of("file", target.toString(), "context", context, "problems", warnings));
         return Main.DONE;
     }
 }

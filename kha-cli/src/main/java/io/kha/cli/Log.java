@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class Log {
 
     private static PrintStream open(Path file) throws IOException {
         if (BackupKey.isStream(file)) {
-            throw new KhaException("--log takes a file; --verbose prints the log");
+            throw new KhaException(ErrorCode.INVALID_CALL, "--log takes a file; --verbose prints the log");
         }
         ClusterCommand.requireReplaceable(file, "#khalog:");
         return new PrintStream(

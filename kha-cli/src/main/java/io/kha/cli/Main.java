@@ -1,23 +1,27 @@
 package io.kha.cli;
 
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
-import io.kha.transport.TransportException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Starts the command, and turns what goes wrong into a message and an exit code. */
 @Command(
@@ -40,30 +44,49 @@ public final class Main {
     static final int FAILED = 1;
     static final int DIFFERS = 2;
 
+    @Option(
+            names = "--json",
+            scope = CommandLine.ScopeType.INHERIT,
+            description = "Print the result or the error as JSON, and all else to standard error.")
+    boolean json; // Output finds it among the arguments
+
     private Main() {}
 
     /** Runs the command. */
     public static void main(String[] args) {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "off");
         var in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
-        System.exit(run(
-                new Terminal(in, System.in, System.out, System.err, Window.open(), System.getenv(), Login::ssh), args));
+        var terminal = new Terminal(in, System.in, System.out, System.err, Window.open(), System.getenv(), Login::ssh);
+        var output = new Output(args);
+        Interruption.atExit(() -> output.print(terminal.out()));
+        System.exit(run(terminal, output, args));
     }
 
     static int run(Terminal terminal, String... args) {
+        return run(terminal, new Output(args), args);
+    }
+
+    private static int run(Terminal terminal, Output output, String... args) {
         try {
-            return commandLine(terminal, args).execute(Guesses.asOptions(args));
-        } catch (OutOfMemoryError e) {
-            long heap = Runtime.getRuntime().maxMemory() >> 20;
-            terminal.err()
-                    .println(terminal.shown("kha has run out of memory (" + e.getMessage() + ") with a heap of " + heap
-                            + " MiB: run the command again with more, as by KHA_JAVA_OPTS=-Xmx" + (heap / 512 + 1)
-                            + "g"));
-            return FAILED;
+            var line = commandLine(terminal, output, args);
+            var text = new StringWriter(); // what picocli prints itself: help, the version, the completion script
+            if (output.isJson()) {
+                line.setOut(new PrintWriter(text));
+            }
+            int exit = line.execute(Guesses.asOptions(args));
+            if (!text.toString().isEmpty()) {
+                terminal.err().print(text);
+                output.set(Map.of("text", text.toString()));
+            }
+            return exit;
+        } catch (RuntimeException | Error e) {
+            return failed(e, terminal, output);
+        } finally {
+            output.print(terminal.out());
         }
     }
 
-    static CommandLine commandLine(Terminal terminal, String... args) {
+    static CommandLine commandLine(Terminal terminal, Output output, String... args) {
         var line = new CommandLine(new Main());
         var all = Stream.of(
                         new Init(),
@@ -91,8 +114,8 @@ public final class Main {
                         new TakeOver(),
                         new Simulate())
                 .toList();
-        needed(all, args).forEach(command -> line.addSubcommand(command.in(terminal)));
-        line.addSubcommand(new SchemaCommand(terminal));
+        needed(all, args).forEach(command -> line.addSubcommand(command.in(terminal, output)));
+        line.addSubcommand(new SchemaCommand(terminal, output));
         var completion = new CommandLine(new AutoComplete.GenerateCompletion());
         line.addSubcommand("completion", completion);
         completion
@@ -107,8 +130,8 @@ public final class Main {
                 .setErr(new PrintWriter(terminal.err(), true, Charset.defaultCharset()))
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, Main::path)
-                .setParameterExceptionHandler((e, typed) -> misused(e, typed, terminal))
-                .setExecutionExceptionHandler((e, command, parsed) -> failed(e, terminal));
+                .setParameterExceptionHandler((e, typed) -> misused(e, typed, terminal, output))
+                .setExecutionExceptionHandler((e, command, parsed) -> failed(e, terminal, output));
     }
 
     /** Only the command that is called, if one is: picocli takes a tenth of a second to read the options of all. */
@@ -128,7 +151,8 @@ public final class Main {
     }
 
     /** picocli's own code for this is 2, which here means changes. */
-    private static int misused(CommandLine.ParameterException e, String[] args, Terminal terminal) {
+    private static int misused(CommandLine.ParameterException e, String[] args, Terminal terminal, Output output) {
+        output.fail(new KhaException(ErrorCode.INVALID_CALL, String.valueOf(e.getMessage())));
         var command = e.getCommandLine();
         if (args.length == 0) {
             command.usage(command.getErr());
@@ -142,24 +166,37 @@ public final class Main {
         return FAILED;
     }
 
-    private static int failed(Exception e, Terminal terminal) {
-        if (e instanceof FileAlreadyExistsException) {
-            terminal.err()
-                    .println(terminal.window()
-                            .fit(e.getMessage() + " exists, and kha does not overwrite it: name another file"));
-        } else if (e instanceof NoSuchFileException) {
-            terminal.err().println("no such file or folder: " + e.getMessage());
-        } else if (e instanceof AccessDeniedException) {
-            terminal.err().println("this user may not use " + e.getMessage());
-        } else if (e instanceof KhaException
-                || e instanceof TransportException
-                || e instanceof IllegalArgumentException
-                || e instanceof NoSuchElementException
-                || e instanceof IOException) {
-            terminal.err().println(terminal.shown(String.valueOf(e.getMessage())));
-        } else {
+    private static int failed(Throwable e, Terminal terminal, Output output) {
+        var known = explained(e);
+        if (known == null) {
             e.printStackTrace(terminal.err()); // a defect of kha
+        } else {
+            terminal.err().println(terminal.shown(String.valueOf(known.getMessage())));
         }
+        output.fail(known == null ? new KhaException(ErrorCode.UNKNOWN, e.toString()) : known);
         return FAILED;
+    }
+
+    private static @Nullable KhaException explained(Throwable e) {
+        var said = String.valueOf(e.getMessage());
+        if (e instanceof FileAlreadyExistsException) {
+            return new KhaException(
+                    ErrorCode.LOCAL_IO, said + " exists, and kha does not overwrite it: name another file");
+        } else if (e instanceof NoSuchFileException) {
+            return new KhaException(ErrorCode.LOCAL_IO, "no such file or folder: " + said);
+        } else if (e instanceof AccessDeniedException) {
+            return new KhaException(ErrorCode.LOCAL_IO, "this user may not use " + said);
+        } else if (e instanceof IOException) {
+            return new KhaException(ErrorCode.LOCAL_IO, said);
+        } else if (e instanceof IllegalArgumentException || e instanceof NoSuchElementException) {
+            return new KhaException(ErrorCode.INVALID_CALL, said);
+        } else if (e instanceof OutOfMemoryError) {
+            long heap = Runtime.getRuntime().maxMemory() >> 20;
+            var more = "run the command again with more, as by KHA_JAVA_OPTS=-Xmx" + (heap / 512 + 1) + "g";
+            return new KhaException(
+                    ErrorCode.UNKNOWN,
+                    "kha has run out of memory (" + said + ") with a heap of " + heap + " MiB: " + more);
+        }
+        return e instanceof KhaException own ? own : null;
     }
 }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -47,8 +46,8 @@ final class MetricsCommand extends ClusterCommand {
         if (out != null) {
             metrics.write(out);
         }
-        if (out == null || json) {
-            verbatim(metrics.toString(), () -> document(Map.of("samples", metrics.samples())));
+        if (out == null || json()) {
+            verbatim(metrics.toString(), metrics);
         }
         return Main.DONE;
     }

@@ -49,7 +49,7 @@ final class PlanCommand extends ClusterCommand {
             announce(stages, 0);
             plan = kha.plan(stages.get(0), absent.names());
         }
-        verbatim(shown(plan, diff), plan::toJson);
+        verbatim(shown(plan, diff), json() ? plan.toJson() : ""); // as it is saved, without a mark
         if (out != null) { // also one with errors, so that no earlier plan stays in its place
             Files.writeString(out, plan.toJson());
         }

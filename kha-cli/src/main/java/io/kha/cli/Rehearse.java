@@ -1,14 +1,12 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
-import io.kha.Rehearsal;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +33,7 @@ final class Rehearse extends ClusterCommand {
     @Override
     void checkOptions() {
         if ((backup == null) == (snapshot == null)) {
-            throw new KhaException("name one thing to rehearse: a backup's file, - for standard input, or --snapshot");
+            throw new KhaException(ErrorCode.INVALID_CALL, "name one thing to rehearse: a backup's file, - for standard input, or --snapshot");
         }
     }
 
@@ -44,23 +42,7 @@ final class Rehearse extends ClusterCommand {
         var rehearsal = backup != null
                 ? kha.rehearse(cluster, key.from(backup, terminal()))
                 : kha.rehearse(cluster, Snapshots.named(Objects.requireNonNull(snapshot), kha, cluster));
-        result(rehearsal, () -> document(fields(rehearsal)));
+        result(rehearsal, rehearsal);
         return rehearsal.passed() ? Main.DONE : Main.DIFFERS;
-    }
-
-    private static Map<String, Object> fields(Rehearsal it) {
-        var fields = new TreeMap<String, Object>(Map.of(
-                "passed", it.passed(),
-                "seconds", it.took().toSeconds(),
-                "kinds", it.kinds(),
-                "objects", it.objects(),
-                "counts", it.counts(),
-                "decrypted", it.decrypted(),
-                "failures", it.failures(),
-                "warnings", it.warnings()));
-        it.host().ifPresent(host -> fields.put("host", host));
-        it.taken().ifPresent(taken -> fields.put("taken", taken.toString()));
-        it.age().ifPresent(age -> fields.put("ageSeconds", age.toSeconds()));
-        return fields;
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Plan;
@@ -29,7 +30,7 @@ final class Reset extends ChangingCommand {
     @Override
     Plan plan(Kha kha, Cluster cluster) {
         if (all != hosts.isEmpty() || (!all && absent.names().length > 0)) {
-            throw new KhaException("name either hosts, or --cluster for all of them; only --cluster takes --absent");
+            throw new KhaException(ErrorCode.INVALID_CALL, "name either hosts, or --cluster for all of them; only --cluster takes --absent");
         }
         return all ? kha.resetCluster(cluster, absent.names()) : kha.resetHosts(cluster, hosts.toArray(String[]::new));
     }

@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Plan;
@@ -48,7 +49,7 @@ final class Restore extends ChangingCommand {
                         .filter(given -> given)
                         .count()
                 != 1) {
-            throw new KhaException("name one thing to restore: a backup's file, --snapshot or --undo");
+            throw new KhaException(ErrorCode.INVALID_CALL, "name one thing to restore: a backup's file, --snapshot or --undo");
         }
         if (backup != null) {
             return kha.restore(cluster, key.from(backup, terminal()), absent.names());

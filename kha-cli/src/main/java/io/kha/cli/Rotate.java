@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Plan;
@@ -45,7 +46,7 @@ final class Rotate extends ChangingCommand {
                 .toList();
         int at = words.indexOf(word.toLowerCase(Locale.ROOT).replace('_', '-'));
         if (at < 0) {
-            throw new KhaException("one of " + String.join(", ", words) + " was expected, not " + word);
+            throw new KhaException(ErrorCode.INVALID_CALL, "one of " + String.join(", ", words) + " was expected, not " + word);
         }
         return all[at];
     }

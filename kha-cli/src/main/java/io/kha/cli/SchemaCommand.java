@@ -15,13 +15,21 @@ final class SchemaCommand implements Runnable {
     private boolean partial;
 
     private final Terminal terminal;
+    private final Output output;
 
-    SchemaCommand(Terminal terminal) {
+    SchemaCommand(Terminal terminal, Output output) {
+        this.output = output;
         this.terminal = terminal;
     }
 
     @Override
     public void run() {
-        terminal.printFile(partial ? Definition.partialSchema() : Definition.schema());
+        var schema = partial ? Definition.partialSchema() : Definition.schema();
+        if (output.isJson()) {
+            output.set(schema);
+            output.print(terminal::printFile);
+        } else {
+            terminal.printFile(schema);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,12 +39,14 @@ final class Simulate extends Subcommand {
                 .folder(terminal())
                 .orElseThrow(
                         () -> new KhaException(
+                                ErrorCode.INVALID_CALL,
                                 "this command is only for simulated hosts: name their folder with --simulated-in or KHA_SIMULATED"));
         if (off.isEmpty() && on.isEmpty()) {
-            throw new KhaException("no host is named: give --off HOST or --on HOST");
+            throw new KhaException(ErrorCode.INVALID_CALL, "no host is named: give --off HOST or --on HOST");
         }
         if (!Files.isDirectory(folder)) {
             throw new KhaException(
+                    ErrorCode.NOT_FOUND,
                     "there are no simulated hosts in " + folder + ": check the folder's name, or run kha apply first");
         }
         var cluster = definition();
@@ -53,8 +57,9 @@ final class Simulate extends Subcommand {
             booting.forEach(fleet::boot);
             fleet.advance(Duration.ofMinutes(1)); // until Kubernetes notices it
         }
-        off.forEach(word -> terminal().out().println("The simulated host " + word + " is off."));
-        on.forEach(word -> terminal().out().println("The simulated host " + word + " is on."));
+        off.forEach(word -> people().println("The simulated host " + word + " is off."));
+        on.forEach(word -> people().println("The simulated host " + word + " is on."));
+        document(Map.of("simulated", true, "off", off, "on", on));
         return Main.DONE;
     }
 

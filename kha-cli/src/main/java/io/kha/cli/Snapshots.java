@@ -1,10 +1,10 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.KeptSnapshot;
 import io.kha.Kha;
 import io.kha.KhaException;
-import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
@@ -24,6 +24,7 @@ final class Snapshots extends ClusterCommand {
                         || snapshot.equals(each.master().address() + ":" + each.name()))
                 .findFirst()
                 .orElseThrow(() -> new KhaException(
+                        ErrorCode.NOT_FOUND,
                         "no host that answers has the snapshot " + snapshot + ": kha snapshots lists them"));
     }
 
@@ -41,10 +42,7 @@ final class Snapshots extends ClusterCommand {
                         : all.stream()
                                 .map(each -> each.taken() + "  " + name(each))
                                 .collect(Collectors.joining("\n")),
-                () -> document(all.stream()
-                        .map(each ->
-                                Map.of("name", name(each), "taken", each.taken().toString()))
-                        .toList()));
+                all);
         return Main.DONE;
     }
 }

@@ -21,7 +21,7 @@ final class Status extends ClusterCommand {
     @Override
     int run(Kha kha, Cluster cluster) {
         var status = kha.status(cluster);
-        result(status, status::toJson);
+        result(status, status);
         return Main.DONE;
     }
 }

@@ -2,10 +2,15 @@ package io.kha.cli;
 
 import io.kha.Cluster;
 import io.kha.DefinitionFiles;
+import io.kha.ErrorCode;
+import io.kha.JsonDocument;
 import io.kha.KhaException;
 import io.kha.Wording;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +25,10 @@ abstract class Subcommand implements Callable<Integer> {
     private Path[] files = {Path.of("cluster.yaml")};
 
     private @Nullable Terminal terminal;
+    private Output output = new Output();
 
-    final Subcommand in(Terminal given) {
+    final Subcommand in(Terminal given, Output results) {
+        output = results;
         terminal = given;
         return this;
     }
@@ -38,7 +45,7 @@ abstract class Subcommand implements Callable<Integer> {
     /** For a command that writes a definition. */
     final Path onlyFile() {
         if (files.length > 1) {
-            throw new KhaException("this command writes one file: give --file only once");
+            throw new KhaException(ErrorCode.INVALID_CALL, "this command writes one file: give --file only once");
         }
         return files[0];
     }
@@ -47,11 +54,59 @@ abstract class Subcommand implements Callable<Integer> {
         for (var file : files) {
             if (Files.notExists(file)) {
                 throw new KhaException(
+                        ErrorCode.LOCAL_IO,
                         "no such file: " + file + ". kha init writes a definition, and --file names one that you have."
                                 + " If it is lost, kha adopt MASTER gets it back, and kha history MASTER lists the last applies.");
             }
         }
         return DefinitionFiles.of(files).wording(Wording.COMMAND);
+    }
+
+    final boolean json() {
+        return output.isJson();
+    }
+
+    boolean isSimulated() {
+        return false;
+    }
+
+    /** Where text for people goes. */
+    final PrintStream people() {
+        return json() ? terminal().err() : terminal().out();
+    }
+
+    final void result(Object text, Object document) {
+        verbatim(terminal().shown(text), document);
+    }
+
+    /** For a result with lines that must stay whole. */
+    final void verbatim(String text, Object document) {
+        if (json()) {
+            document(document);
+        } else {
+            terminal().out().println(text.stripTrailing());
+        }
+    }
+
+    /** For a result that the user will keep as a file. */
+    final void printFile(String text, Object document) {
+        if (json()) {
+            document(document);
+            output.print(terminal()::printFile);
+        } else {
+            terminal().printFile(text);
+        }
+    }
+
+    /** A script that reads only standard output has to see that the result is not of real hosts. */
+    final void document(Object result) {
+        var document = result instanceof JsonDocument own ? own.toMap() : result;
+        if (isSimulated() && document instanceof Map<?, ?> keys) {
+            var marked = new LinkedHashMap<Object, Object>(Map.of("simulated", true));
+            marked.putAll(keys);
+            document = marked;
+        }
+        output.set(document);
     }
 
     final Terminal terminal() {

@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.transport.Transport;
 import java.io.BufferedReader;
@@ -27,7 +28,7 @@ record Terminal(
     void printFile(String text) {
         out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
         if (out.checkError()) {
-            throw new KhaException("standard output did not take all of the text: discard what has arrived");
+            throw new KhaException(ErrorCode.LOCAL_IO, "standard output did not take all of the text: discard what has arrived");
         }
     }
 

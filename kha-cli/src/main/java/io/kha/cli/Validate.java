@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,11 +21,12 @@ final class Validate extends Subcommand {
     @Override
     public Integer call() {
         if (print) {
-            terminal().printFile(files().toYaml());
+            var text = files().toYaml();
+            printFile(text, Map.of("definition", text));
         } else {
-            files().validate(login.ssh(terminal().environment())::check)
-                    .forEach(warning -> terminal().err().println(terminal().shown("warning: " + warning)));
-            terminal().out().println("The definition is valid.");
+            var warnings = files().validate(login.ssh(terminal().environment())::check);
+            warnings.forEach(warning -> terminal().err().println(terminal().shown("warning: " + warning)));
+            result("The definition is valid.", Map.of("outcome", "valid", "problems", warnings));
         }
         return Main.DONE;
     }

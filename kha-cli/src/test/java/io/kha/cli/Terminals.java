@@ -29,6 +29,6 @@ final class Terminals {
     }
 
     static CommandLine commandLine() {
-        return Main.commandLine(of(OutputStream.nullOutputStream(), SimulatedFleet.of(Hosts.range("10.0.0.11", 1))));
+        return Main.commandLine(of(OutputStream.nullOutputStream(), SimulatedFleet.of(Hosts.range("10.0.0.11", 1))), new Output());
     }
 }

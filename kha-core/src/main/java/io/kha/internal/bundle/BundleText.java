@@ -49,7 +49,7 @@ public final class BundleText {
     }
 
     /** Gives a JSON document its field {@code warnings}. */
-    public static void addWarnings(ObjectNode root, List<Problem> warnings) {
+    static void addWarnings(ObjectNode root, List<Problem> warnings) {
         var told = root.putArray("warnings");
         warnings.forEach(warning -> told.addObject()
                 .put("where", warning.where())

@@ -1,0 +1,210 @@
+package io.kha.internal.document;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.kha.CertificateStatus;
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Diagnosis;
+import io.kha.Diagnostic;
+import io.kha.DownloadReport;
+import io.kha.Drill;
+import io.kha.DrillAct;
+import io.kha.DrillReport;
+import io.kha.ErrorCode;
+import io.kha.EtcdMemberStatus;
+import io.kha.Event;
+import io.kha.Failover;
+import io.kha.Health;
+import io.kha.Highlight;
+import io.kha.HostStatus;
+import io.kha.JoinCommand;
+import io.kha.JsonDocument;
+import io.kha.KeptSnapshot;
+import io.kha.KhaException;
+import io.kha.Leader;
+import io.kha.Loss;
+import io.kha.Metrics;
+import io.kha.Outcome;
+import io.kha.Problem;
+import io.kha.Rehearsal;
+import io.kha.Report;
+import io.kha.Revision;
+import io.kha.RunEvent;
+import io.kha.RunFailedException;
+import io.kha.Secret;
+import io.kha.Version;
+import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.JsonTrees;
+import io.kha.transport.TransportException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON of events, results and errors. A key that was released stays, with its meaning. */
+public final class Forms {
+    /** Every record also has its components as keys, by which Jackson reads it back. */
+    private static final List<Form<?>> ALL = List.of(
+            new Form<>(Event.class).key("type", Forms::kind).keys("host", "step").key("text", Event::toString),
+            new Form<>(Event.Warned.class).keys("what"),
+            new Form<>(RunEvent.class).keys("cluster", "run", "time", "took", "event"),
+            new Form<>(Outcome.class).key("outcome", Forms::kind).keys("diagnostics"),
+            new Form<>(Outcome.Failed.class)
+                    .keys("code")
+                    .key("retryable", it -> it.code().retryable())
+                    .replace("remaining", it -> it.remaining().changes()),
+            new Form<>(Outcome.Cancelled.class)
+                    .key("code", it -> Diagnostics.code(it.diagnostics()))
+                    .key("retryable", it -> Diagnostics.code(it.diagnostics()).retryable())
+                    .replace("remaining", it -> it.remaining().changes())
+                    .key("problems", Forms::reasons)
+                    .optional("problems"),
+            new Form<>(KhaException.class)
+                    .key("outcome", it -> "error")
+                    .keys("code", "retryable")
+                    .key("message", it -> String.valueOf(it.getMessage()).strip())
+                    .keys("diagnostics"),
+            new Form<>(TransportException.class).keys("host"),
+            new Form<>(RunFailedException.class)
+                    .key("result", it -> it.outcome().isPresent() ? it.outcome() : it.report())
+                    .optional("result"),
+            new Form<>(Diagnostic.class)
+                    .keys("code")
+                    .key("retryable", it -> it.code().retryable())
+                    .keys("severity", "where", "what", "remedy", "source", "line", "column"),
+            new Form<>(Report.class).keys("healthy", "health", "diagnostics").optional("health"),
+            new Form<>(Health.class).keys("state", "failuresTolerated", "reason", "differs"),
+            new Form<>(Diagnosis.class).key("findings", it -> it.report().findings()),
+            new Form<>(ClusterStatus.class)
+                    .key("format", it -> 1)
+                    .keys("cluster", "at", "complete", "apiVersion", "health")
+                    .key("leaders", Forms::leaders)
+                    .keys("hosts", "otherNodes", "etcd", "certificates", "unfinished", "unknown"),
+            new Form<>(Leader.class).keys("known", "hosts", "since", "reason", "changes", "component"),
+            new Form<>(HostStatus.class)
+                    .keys("name", "address", "roles", "reachable", "unreachableReason", "os", "node", "ready")
+                    .keys("cordoned", "kubelet", "runtime", "apiserver", "apiserverVersion")
+                    .keys("outForRepair", "leaving", "holdsVersion", "pressure")
+                    .optional("outForRepair", "leaving", "holdsVersion", "pressure"),
+            new Form<>(EtcdMemberStatus.class)
+                    .keys("name", "healthy", "leader", "learner", "version", "size", "alarms", "snapshot")
+                    .optional("snapshot"),
+            new Form<>(CertificateStatus.class).keys("host", "file", "subject", "issuer", "end", "names"),
+            new Form<>(Metrics.class).keys("samples"),
+            new Form<>(Drill.class).key("cluster", it -> it.cluster().name()).keys("parts", "skipped"),
+            new Form<>(DrillReport.class)
+                    .key("format", it -> 1)
+                    .keys("cluster", "began", "ended", "passed", "requests", "failedRequests", "p99", "longestOutage")
+                    .keys("writes", "lostWrites", "acts", "skipped", "health", "problems")
+                    .optional("health"),
+            new Form<>(DrillAct.class)
+                    .keys("part", "began", "ended", "longestOutage", "slowest", "failedRequests")
+                    .keys("problem", "failovers"),
+            new Form<>(Failover.class).keys("from", "at", "to", "after"),
+            new Form<>(Loss.class).keys("kind", "host", "name", "step", "what"),
+            new Form<>(Highlight.class)
+                    .keys("kind", "subject", "before", "after", "hosts")
+                    .key("text", Highlight::toString),
+            new Form<>(Revision.class)
+                    .keys("number", "time", "author", "khaVersion", "khaBuild")
+                    .keys("operation", "ended", "definition", "needs"),
+            new Form<>(KeptSnapshot.class)
+                    .key("name", it -> it.master().name() + ":" + it.name())
+                    .keys("taken", "master", "before", "byTimer"),
+            new Form<>(Rehearsal.class)
+                    .keys("passed")
+                    .key("seconds", it -> it.took().toSeconds())
+                    .key("ageSeconds", it -> it.age().map(Duration::toSeconds))
+                    .optional("host", "taken", "ageSeconds"),
+            new Form<>(DownloadReport.class).keys("passed", "found", "failures", "warnings"),
+            new Form<>(JoinCommand.class).keys("text", "ends"),
+            new Form<>(Cluster.class).keys("name", "kubernetes", "masters", "workers", "etcdMembers", "warnings"));
+
+    private static final List<Class<?>> TEXTS =
+            List.of(Instant.class, Path.class, Version.class, ErrorCode.class, Secret.class);
+
+    private Forms() {}
+
+    public static Map<String, @Nullable Object> of(Object value) {
+        var json = new LinkedHashMap<String, @Nullable Object>();
+        if (value instanceof Record) {
+            Stream.of(value.getClass().getRecordComponents())
+                    .map(RecordComponent::getAccessor)
+                    .filter(Method::trySetAccessible) // a program's own event may be hidden in its module
+                    .forEach(accessor -> json.put(accessor.getName(), Form.call(accessor, value)));
+        }
+        ALL.forEach(form -> form.write(value, json));
+        return plainValues(json);
+    }
+
+    public static String indented(JsonDocument value) {
+        return JsonTrees.JSON.valueToTree(value).toPrettyString();
+    }
+
+    /** For a result whose JSON is the format of a file, with a writer of its own. */
+    public static Map<String, @Nullable Object> parsed(String json) {
+        try {
+            return JsonTrees.JSON.readerForMapOf(Object.class).readValue(json);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Map<String, @Nullable Object> plainValues(Map<?, ?> map) {
+        var json = new LinkedHashMap<String, @Nullable Object>();
+        map.forEach((key, value) -> json.put(String.valueOf(key), plain(value)));
+        return json;
+    }
+
+    /** Leaves nothing for which a mapper needs a module, or which Jackson 2 and 3 write differently. */
+    private static @Nullable Object plain(@Nullable Object value) {
+        if (value instanceof JsonDocument document) {
+            return document.toMap();
+        } else if (value instanceof Record) {
+            return of(value);
+        } else if (value instanceof Map<?, ?> map) {
+            return plainValues(map);
+        } else if (value instanceof Collection<?> items) {
+            return items.stream().map(Forms::plain).toList();
+        } else if (value instanceof Optional<?> optional) {
+            return plain(optional.orElse(null));
+        } else if (value instanceof OptionalInt number) {
+            return number.isPresent() ? number.getAsInt() : null;
+        } else if (value instanceof OptionalLong number) {
+            return number.isPresent() ? number.getAsLong() : null;
+        } else if (value instanceof Duration time) {
+            return time.toNanos() / 1e9;
+        } else if (value instanceof Enum<?> constant) {
+            return constant.name();
+        }
+        return TEXTS.stream().anyMatch(type -> type.isInstance(value)) ? String.valueOf(value) : value;
+    }
+
+    private static String kind(Object value) {
+        return value.getClass().getSimpleName().replaceAll("\\B(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+    }
+
+    private static Map<String, Leader> leaders(ClusterStatus status) {
+        var leaders = new LinkedHashMap<String, Leader>();
+        status.leaders().forEach(leader -> leaders.put(leader.component(), leader));
+        return leaders;
+    }
+
+    private static List<Problem> reasons(Outcome.Cancelled outcome) {
+        return outcome.reason().stream()
+                .flatMap(why -> Stream.concat(Stream.of(why), outcome.remaining().postponed().stream()))
+                .distinct()
+                .toList();
+    }
+}
