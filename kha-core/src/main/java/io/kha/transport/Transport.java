@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Connects to hosts. kha has three transports: {@code io.kha.ssh.Ssh}, {@link Local} and {@code io.kha.testing.SimulatedFleet}.
- * Implementations are thread-safe; their connections are not.
+ * Connects to hosts. kha has {@code io.kha.ssh.Ssh}, {@link Local}, {@link CommandTransport} and {@code io.kha.testing.SimulatedFleet}.
+ * To wrap one, extend {@link ForwardingTransport}. Implementations are thread-safe; their connections are not.
  */
 public interface Transport extends AutoCloseable {
 

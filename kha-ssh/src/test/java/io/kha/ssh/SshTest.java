@@ -6,12 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Host;
-import io.kha.transport.Batch;
+import io.kha.testing.TransportKit;
 import io.kha.transport.Connection;
-import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
-import io.kha.transport.Watch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -27,6 +25,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -101,27 +100,11 @@ class SshTest extends WithSshd {
     }
 
     @Test
-    void tunnels_lead_to_what_the_host_reaches() throws Exception {
+    void a_refused_tunnel_says_why() throws Exception {
         try (var sshd = Sshd.start(folder);
-                var echo = new ServerSocket(0, 10, InetAddress.getByName(Sshd.ADDRESS))) {
-            var server = new Thread(() -> {
-                try (var s = echo.accept()) {
-                    s.getOutputStream().write(s.getInputStream().readNBytes(5));
-                } catch (java.io.IOException e) {
-                    Thread.yield(); // the test will miss the bytes
-                }
-            });
-            server.start();
-            try (Connection c = sshd.ssh().connect(sshd.host())) {
-                try (var tunnel = c.tunnel(Sshd.ADDRESS, echo.getLocalPort())) {
-                    tunnel.out().write("hello".getBytes(StandardCharsets.UTF_8));
-                    tunnel.out().flush();
-                    assertEquals("hello", new String(tunnel.in().readAllBytes(), StandardCharsets.UTF_8));
-                }
-                var e = assertThrows(TransportException.class, () -> c.tunnel(Sshd.ADDRESS, 1));
-                assertEquals(Kind.UNREACHABLE, e.kind());
-                assertTrue(e.getMessage().contains("no connection from this host to 127.0.0.1 port 1"), e.getMessage());
-            }
+                Connection c = sshd.ssh().connect(sshd.host())) {
+            var e = assertThrows(TransportException.class, () -> c.tunnel(Sshd.ADDRESS, 1));
+            assertTrue(e.getMessage().contains("no connection from this host to 127.0.0.1 port 1"), e.getMessage());
         }
         try (var sshd = Sshd.start(folder, "AllowTcpForwarding no");
                 Connection c = sshd.ssh().connect(sshd.host())) {
@@ -210,15 +193,14 @@ class SshTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
     @Test
-    void closing_ends_what_is_under_way() throws Exception {
-        try (var sshd = Sshd.start(folder)) {
-            Connection c = sshd.ssh().connect(sshd.host());
-            var closed =
-                    CompletableFuture.runAsync(c::close, CompletableFuture.delayedExecutor(700, TimeUnit.MILLISECONDS));
-            var slow = new Read.Command(List.of("sleep", "50"), Duration.ofSeconds(60));
-            assertThrows(TransportException.class, () -> c.execute(Batch.reading(List.of(slow)), Watch.NONE));
-            closed.get(30, TimeUnit.SECONDS); // without an exception
+    void it_passes_the_kit() throws Exception {
+        Assumptions.assumeTrue(Sshd.ME.equals("root"), "needs root");
+        var ownState = "mount --bind " + Files.createDirectory(folder.resolve("var")) + " /var";
+        var command = "ForceCommand exec unshare -m sh -c '" + ownState + " && eval \"$SSH_ORIGINAL_COMMAND\"'";
+        try (var sshd = Sshd.start(folder, command)) {
+            TransportKit.verify(sshd.ssh(), sshd.host());
         }
     }
 }

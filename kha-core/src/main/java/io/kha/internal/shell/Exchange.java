@@ -99,6 +99,11 @@ final class Exchange implements AutoCloseable {
         return ended;
     }
 
+    /** See {@link Pipe#lost()}. */
+    boolean lost() {
+        return pipe.lost();
+    }
+
     /** The number of content bytes sent so far. */
     long sent() {
         return input.sent();

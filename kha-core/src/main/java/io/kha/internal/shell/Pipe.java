@@ -19,6 +19,11 @@ public interface Pipe extends AutoCloseable {
     /** The command's standard input. Closing the stream tells the command that no more input comes. */
     OutputStream in();
 
+    /** Whether the output has ended because the connection broke, where the stream itself cannot tell that. May wait a moment. */
+    default boolean lost() {
+        return false;
+    }
+
     /** Ends the command, at the latest when its streams break, and frees its resources here. Never throws. Further calls have no effect. */
     @Override
     void close();

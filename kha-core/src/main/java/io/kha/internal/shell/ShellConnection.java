@@ -241,7 +241,7 @@ public final class ShellConnection implements Connection {
     /** Explains why a script did not start: the connection broke, or the host refused. */
     private TransportException notBegun(Exchange exchange, EndedException e) {
         String complaint = exchange.complaint();
-        if (e.broken()) {
+        if (e.broken() || exchange.lost()) {
             return e;
         }
         return new TransportException(

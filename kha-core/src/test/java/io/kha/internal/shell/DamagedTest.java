@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files that arrive on a host as others than they were sent. */
 class DamagedTest {
-    private static final LocalShell DAMAGING = new LocalShell(
+    private final LocalShell damaging = new LocalShell(
             "here", List.of("/bin/sh", "-c", "sed -u s/as-it-was-sent/as-it-WAS-sent/ | eval \"$1\"", "sh"));
 
     @TempDir
@@ -31,7 +31,7 @@ class DamagedTest {
         var of = Files.readAttributes(folder, PosixFileAttributes.class);
         var owner = of.owner().getName() + ":" + of.group().getName();
         var content = Content.of("as-it-was-sent\n" + "x\n".repeat(more));
-        try (var c = new ShellConnection(DAMAGING, Elevation.NONE, folder + "/state");
+        try (var c = new ShellConnection(damaging, Elevation.NONE, folder + "/state");
                 var lease = c.lease("test", false)) {
             var op = new Op.WriteFile(file.toString(), "0600", owner, content);
             var result = c.execute(new Batch(List.of(op), List.of(), lease.epoch()), Watch.NONE)

@@ -425,25 +425,6 @@ class ShellConnectionTest {
     }
 
     @Test
-    void interruption_ends_a_batch() throws Exception {
-        try (var c = connect(List.of())) {
-            var slow = new Read.Command(List.of("sleep", "30"), Duration.ofSeconds(60));
-            Thread me = Thread.currentThread();
-            var waker = new Thread(() -> {
-                try {
-                    Thread.sleep(500);
-                } catch (InterruptedException e) {
-                    return;
-                }
-                me.interrupt();
-            });
-            waker.start();
-            assertThrows(InterruptedException.class, () -> c.execute(Batch.reading(List.of(slow)), Watch.NONE));
-            waker.join();
-        }
-    }
-
-    @Test
     void a_hopeless_wait_ends_the_batch_and_the_connection_stays() throws Exception {
         var wait = new Op.Await("never", List.of("false"), Duration.ofMinutes(5), Duration.ofMillis(10));
         var watch = new Watch() {

@@ -3,25 +3,24 @@ package io.kha.examples.bench;
 import io.kha.Host;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
+import io.kha.transport.ForwardingConnection;
+import io.kha.transport.ForwardingTransport;
 import io.kha.transport.Lease;
 import io.kha.transport.Reply;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Hosts of another transport, a round trip away: what they are asked takes that time besides, which the caller sleeps. Thread-safe. */
-final class Distant implements Transport {
-    private final Transport near;
+final class Distant extends ForwardingTransport {
     private final Duration roundTrip;
     private final AtomicLong trips = new AtomicLong();
 
     Distant(Transport near, Duration roundTrip) {
-        this.near = near;
+        super(near);
         this.roundTrip = roundTrip;
     }
 
@@ -36,65 +35,38 @@ final class Distant implements Transport {
     }
 
     @Override
-    public Connection connect(Host host) throws TransportException, InterruptedException {
+    protected Connection wrap(Host host, Connection connection) throws InterruptedException {
         travel();
-        return new Far(near.connect(host));
+        return new Far(connection);
     }
 
-    @Override
-    public Optional<Connection> cluster() {
-        return near.cluster();
-    }
-
-    @Override
-    public boolean needsDownloads() {
-        return near.needsDownloads();
-    }
-
-    @Override
-    public Clock clock() {
-        return near.clock();
-    }
-
-    @Override
-    public void close() {
-        near.close();
-    }
-
-    private final class Far implements Connection {
-        private final Connection connection;
-
+    private final class Far extends ForwardingConnection {
         Far(Connection connection) {
-            this.connection = connection;
+            super(connection);
         }
 
         @Override
         public Reply execute(Batch batch, Watch watch) throws TransportException, InterruptedException {
             travel();
-            return connection.execute(batch, watch);
+            return super.execute(batch, watch);
         }
 
         @Override
         public Lease lease(String holder, boolean breaking) throws TransportException, InterruptedException {
             travel();
-            return connection.lease(holder, breaking);
+            return super.lease(holder, breaking);
         }
 
         @Override
         public Lease leaseAgain(String holder) throws TransportException, InterruptedException {
             travel();
-            return connection.leaseAgain(holder);
+            return super.leaseAgain(holder);
         }
 
         @Override
         public Tunnel tunnel(String address, int port) throws TransportException, InterruptedException {
             travel();
-            return connection.tunnel(address, port);
-        }
-
-        @Override
-        public void close() {
-            connection.close();
+            return super.tunnel(address, port);
         }
     }
 }

@@ -1,17 +1,16 @@
 package io.kha.examples.bench;
 
-import io.kha.Host;
+import io.kha.Cluster;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
+import io.kha.transport.ForwardingConnection;
+import io.kha.transport.ForwardingTransport;
 import io.kha.transport.Lease;
 import io.kha.transport.Read;
 import io.kha.transport.Reply;
-import io.kha.transport.Transport;
-import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
-import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +22,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * A simulated fleet for plans, which adds objects to the lists of its API and counts what is read. The objects are not stored in the
  * simulation, whose controllers compare each budget with each pod at every request.
  */
-final class FleetWithPods implements Transport {
+final class FleetWithPods extends ForwardingTransport {
     final AtomicLong reads = new AtomicLong();
     final AtomicLong bytes = new AtomicLong();
 
-    private final SimulatedFleet fleet;
     private final Map<String, List<String>> objects;
 
     /** A plan changes nothing, so only the first one has to pay for the simulated API. */
@@ -35,28 +33,13 @@ final class FleetWithPods implements Transport {
 
     /** @param objects as JSON, by the path of their list */
     FleetWithPods(SimulatedFleet fleet, Map<String, List<String>> objects) {
-        this.fleet = fleet;
+        super(fleet);
         this.objects = objects;
     }
 
     @Override
-    public Connection connect(Host host) throws InterruptedException {
-        return fleet.connect(host);
-    }
-
-    @Override
-    public Optional<Connection> cluster() {
-        return fleet.cluster().map(Api::new);
-    }
-
-    @Override
-    public Clock clock() {
-        return fleet.clock();
-    }
-
-    @Override
-    public boolean needsDownloads() {
-        return false;
+    public Optional<Connection> cluster(Cluster cluster) {
+        return super.cluster(cluster).map(Api::new);
     }
 
     private ApiAnswer extended(Read.Api read, ApiAnswer answer) {
@@ -72,18 +55,15 @@ final class FleetWithPods implements Transport {
         return new ApiAnswer(answer.status(), body);
     }
 
-    private final class Api implements Connection {
-        private final Connection simulated;
-
+    private final class Api extends ForwardingConnection {
         Api(Connection simulated) {
-            this.simulated = simulated;
+            super(simulated);
         }
 
         @Override
         public Reply execute(Batch batch, Watch watch) throws InterruptedException {
             if (!known.keySet().containsAll(batch.reads())) {
-                simulated
-                        .execute(batch, watch)
+                super.execute(batch, watch)
                         .answers()
                         .forEach((read, answer) -> known.put(read, extended((Read.Api) read, (ApiAnswer) answer)));
             }
@@ -97,21 +77,6 @@ final class FleetWithPods implements Transport {
         @Override
         public Lease lease(String holder, boolean breaking) {
             throw new UnsupportedOperationException("this fleet is only for plans");
-        }
-
-        @Override
-        public Lease leaseAgain(String holder) {
-            return lease(holder, false);
-        }
-
-        @Override
-        public Tunnel tunnel(String address, int port) throws InterruptedException {
-            return simulated.tunnel(address, port);
-        }
-
-        @Override
-        public void close() {
-            simulated.close();
         }
     }
 }
