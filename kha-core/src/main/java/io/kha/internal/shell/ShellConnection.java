@@ -35,6 +35,7 @@ public final class ShellConnection implements Connection {
     private final TimeLimits limits;
     private final SecureRandom random = new SecureRandom();
     private volatile boolean handsOn;
+    private volatile boolean closed;
 
     /**
      * Creates a connection through a host's shell.
@@ -126,6 +127,9 @@ public final class ShellConnection implements Connection {
                     if (!hopeless.isEmpty()) {
                         return givenUp(hopeless);
                     }
+                }
+                if (closed) { // the output of a local script stays open until its running program ends
+                    throw new EndedException(host.name(), null);
                 }
                 if (System.nanoTime() - deadline > 0) { // a host that says something now and then ends all the same
                     throw new TransportException(
@@ -221,6 +225,7 @@ public final class ShellConnection implements Connection {
 
     @Override
     public void close() {
+        closed = true;
         host.close();
     }
 
