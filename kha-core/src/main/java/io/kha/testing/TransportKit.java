@@ -132,7 +132,7 @@ public final class TransportKit {
             expect("the upload's mode and digest", "0640 " + upload.sha256(), state.mode() + " " + state.sha256());
             succeed(connection, new Op.Exec(List.of("dd", "of=" + path), Content.of(secret), null, LIMIT, Map.of()));
             var back = (FileState) read(connection, Read.secret(path));
-            expect("a program's input is read back unchanged", true, secret.equals(back.secret()));
+            expect("a program's input is read back unchanged", true, Objects.equals(secret, back.secret()));
         } finally {
             Files.delete(file);
         }
