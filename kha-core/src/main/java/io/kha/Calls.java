@@ -1,49 +1,222 @@
 package io.kha;
 
+import io.kha.internal.engine.SystemSource;
+import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.operations.HostOwners;
+import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.FailLate;
 import io.kha.internal.util.Libraries;
+import io.kha.step.ClusterApi;
+import io.kha.step.Source;
+import io.kha.transport.Transport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Lets a {@link Kha} do one call at a time, and none once it is closed. Guarded by the lock of that {@code Kha}. */
+/** The one way of every call of a {@link Kha}: it gets an id and events, waits for its turn, and has the owners of its hosts checked. */
 final class Calls {
-    interface Blocking<T> {
-        T run() throws InterruptedException;
+    private static final Set<ErrorCode> STOPPED =
+            Set.of(ErrorCode.CANCELLED, ErrorCode.INTERRUPTED, ErrorCode.DEADLINE_EXCEEDED);
+
+    interface Work<T> {
+        T run(Resources resources) throws InterruptedException;
     }
 
-    private boolean working;
-    private boolean closed;
+    enum Kind {
+        /** Only reads, so it runs beside another call. */
+        READING,
+        /** The same without a definition, so any cluster is the right one. */
+        FINDING,
+        WORKING,
+        /** Makes or applies a plan, whose steps decide about hosts of other clusters. */
+        PLANNING
+    }
 
-    <T> T run(Blocking<T> work) {
-        requireReady();
-        working = true;
+    private final Transport transport;
+    private final Source source;
+    private final String id;
+    private final Consumer<RunEvent> listener;
+    private final Resources main;
+    private final Resources spare;
+    private final AtomicLong count = new AtomicLong();
+    private final Map<Thread, Cancellation> running = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    Calls(Transport transport, Kha.Builder options, @Nullable ClusterApi api) {
+        this.transport = transport;
+        this.source = options.source != null ? options.source : new SystemSource(transport);
+        this.id = Long.toHexString(source.random().nextLong());
+        this.listener = oneAtATime(options.listener);
+        var logs = options.logs.stream()
+                .<Consumer<? super String>>map(Calls::<String>oneAtATime)
+                .toList();
+        var reader =
+                options.fileCache == null ? new InventoryReader(options.downloadCache) : options.fileCache.reader();
+        var shared = new Resources.Shared(source, id, listener, logs, reader);
+        this.main = new Resources(transport, options, api, shared);
+        this.spare = new Resources(transport, options, api, shared);
+    }
+
+    private static <T> Consumer<T> oneAtATime(Consumer<? super T> consumer) {
+        var lock = new Object();
+        return value -> {
+            synchronized (lock) {
+                consumer.accept(value);
+            }
+        };
+    }
+
+    <T> T read(String call, Cluster cluster, Work<T> work) {
+        return run(call, name(cluster), Kind.READING, work);
+    }
+
+    <T> T work(String call, Cluster cluster, Work<T> work) {
+        return run(call, name(cluster), Kind.WORKING, work);
+    }
+
+    static String name(Cluster cluster) {
+        return Objects.requireNonNull(cluster, "cluster").name();
+    }
+
+    <T> T run(String call, String cluster, Kind kind, Work<T> work) {
+        return run(call, cluster, kind, Cancellation.create(), Calls::notBegun, work);
+    }
+
+    static <T> T notBegun() {
+        throw new KhaException(ErrorCode.CANCELLED, "cancelled while it waited for another call; nothing was changed");
+    }
+
+    /**
+     * Runs a call.
+     *
+     * @param own a token of this call alone, which {@link #close()} cancels
+     * @param notBegun gives the result if the call is cancelled while it waits
+     */
+    <T> T run(String call, String cluster, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
+        requireIdle();
+        running.put(Thread.currentThread(), own);
         try {
-            return work.run();
+            if (closed) {
+                throw new KhaException(ErrorCode.INVALID_CALL, "this Kha is closed: create a new one");
+            }
+            var run = id + "-" + count.incrementAndGet();
+            return traced(call, cluster, run, () -> inTurn(run, kind, own, notBegun, work));
+        } finally {
+            running.remove(Thread.currentThread());
+        }
+    }
+
+    private <T> T traced(String call, String cluster, String run, Supplier<T> work) {
+        var start = source.now();
+        Consumer<Event> tell = event -> listener.accept(RunEvent.of(cluster, run, source.now(), Duration.ZERO, event));
+        tell.accept(new Event.CallStarted(call));
+        T result;
+        try {
+            result = work.get();
+        } catch (RuntimeException | Error e) {
+            try {
+                tell.accept(ended(call, start, e));
+            } catch (RuntimeException also) {
+                if (!also.equals(e)) {
+                    e.addSuppressed(also);
+                }
+            }
+            throw e;
+        }
+        tell.accept(ended(call, start, result));
+        return result;
+    }
+
+    private Event ended(String call, Instant start, Object result) {
+        var code = code(result);
+        boolean stopped = result instanceof Outcome.Cancelled || (code != null && STOPPED.contains(code));
+        var word = code == null ? "done" : stopped ? "cancelled" : "failed";
+        return new Event.CallEnded(call, Duration.between(start, source.now()), word, code);
+    }
+
+    private static @Nullable ErrorCode code(Object result) {
+        if (result instanceof Outcome outcome && !(outcome instanceof Outcome.Applied)) {
+            return Diagnostics.code(outcome.diagnostics());
+        }
+        if (result instanceof Plan plan && !plan.errors().isEmpty()) {
+            return Diagnostics.code(plan.diagnostics());
+        }
+        if (result instanceof IllegalArgumentException) {
+            return ErrorCode.INVALID_CALL;
+        }
+        return result instanceof KhaException e ? e.code() : result instanceof Throwable ? ErrorCode.UNKNOWN : null;
+    }
+
+    private <T> T inTurn(String run, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
+        try {
+            var resources = turn(kind, own);
+            if (resources == null) {
+                return notBegun.get();
+            }
+            try {
+                resources.engine().beginCall(run, new HostOwners(), kind == Kind.PLANNING || kind == Kind.FINDING);
+                return closed ? notBegun.get() : work.run(resources);
+            } finally {
+                resources.turn.release();
+            }
         } catch (LinkageError e) {
             throw Libraries.mismatch(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedRunException(e);
-        } finally {
-            working = false;
         }
     }
 
-    void requireReady() {
-        if (closed) {
-            throw new KhaException("this Kha is closed: create a new one");
+    /** Null if the call is cancelled meanwhile. A reading call prefers the main resources too, whose connections are usually open. */
+    private @Nullable Resources turn(Kind kind, Cancellation own) throws InterruptedException {
+        var awaited = kind == Kind.READING || kind == Kind.FINDING ? spare : main;
+        while (!main.turn.tryAcquire(0, TimeUnit.SECONDS)) {
+            if (own.isCancelled()) {
+                return null;
+            }
+            if (awaited.turn.tryAcquire(100, TimeUnit.MILLISECONDS)) {
+                return awaited;
+            }
         }
-        requireIdle();
+        return main;
     }
 
-    void requireIdle() {
-        if (working) {
-            throw new KhaException("a listener called kha during a run; call kha after the run has ended");
+    private void requireIdle() {
+        if (running.containsKey(Thread.currentThread())) {
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL, "a listener called kha during a run; call kha after the run has ended");
         }
-    }
-
-    boolean isClosed() {
-        return closed;
     }
 
     void close() {
-        closed = true;
+        requireIdle();
+        synchronized (this) { // a second caller returns only when all is closed
+            if (!closed) {
+                closed = true;
+                running.values().forEach(Cancellation::cancel);
+                main.turn.acquireUninterruptibly();
+                spare.turn.acquireUninterruptibly();
+                FailLate.of(
+                        List.<Runnable>of(
+                                main.engine()::close, spare.engine()::close, transport::close, main::close, spare::close),
+                        Runnable::run);
+            }
+        }
+    }
+
+    /** Has only the transport's class, because its text may have secrets. */
+    @Override
+    public String toString() {
+        var state = closed ? "closed" : running.isEmpty() ? "idle" : Plan.counted(running.size(), "call");
+        return "Kha over " + transport.getClass().getName() + " (" + state + ")";
     }
 }

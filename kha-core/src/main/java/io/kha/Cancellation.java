@@ -1,19 +1,48 @@
 package io.kha;
 
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** A token that stops an apply. Thread-safe. A cancellation is final: use a new token for the next apply. */
+/** A token that stops an apply, on request or at a deadline. Thread-safe. A cancellation is final: use a new token for the next apply. */
 public final class Cancellation {
     private final Optional<MaintenanceWindow> window;
+    private final @Nullable Cancellation parent;
+    private final @Nullable Duration limit;
+    private final long created = System.nanoTime();
     private volatile boolean cancelled;
 
-    private Cancellation(Optional<MaintenanceWindow> window) {
+    private Cancellation(Optional<MaintenanceWindow> window, @Nullable Cancellation parent, @Nullable Duration limit) {
         this.window = window;
+        this.parent = parent;
+        this.limit = limit;
     }
 
     /** Creates a token that is not cancelled. */
     public static Cancellation create() {
-        return new Cancellation(Optional.empty());
+        return new Cancellation(Optional.empty(), null, null);
+    }
+
+    /**
+     * Creates a token that cancels itself when this much real time has passed from now, also with simulated hosts. With zero or less it is
+     * cancelled from the start.
+     */
+    public static Cancellation after(Duration limit) {
+        return create().orAfter(limit);
+    }
+
+    /**
+     * Returns a new token with the same window, which is cancelled with this one or {@linkplain #after after a time}. Cancelling the new token
+     * does not cancel this one.
+     */
+    public Cancellation orAfter(Duration limit) {
+        return new Cancellation(window, this, Objects.requireNonNull(limit, "limit"));
+    }
+
+    /** Like {@link #orAfter}, without a deadline of its own. */
+    Cancellation child() {
+        return new Cancellation(window, this, null);
     }
 
     /**
@@ -21,7 +50,7 @@ public final class Cancellation {
      * apply that starts outside the window changes nothing, except that hosts may join while drains wait for it. If work remains, the outcome is {@link Outcome.Cancelled}, with a reason.
      */
     public static Cancellation outside(MaintenanceWindow window) {
-        return new Cancellation(Optional.of(window));
+        return new Cancellation(Optional.of(window), null, null);
     }
 
     /** The window of {@link #outside}. */
@@ -30,16 +59,24 @@ public final class Cancellation {
     }
 
     /**
-     * Asks the apply to stop. Running operations finish and are checked; no new ones start. A wait for the Kubernetes API ends at once. A
-     * wait on a host counts as a running operation: it ends when its condition is met, or fails at its deadline (several minutes in
-     * the standard recipe). Further calls have no effect.
+     * Stops the apply, which unlocks the hosts and returns within two seconds. Steps that end in the first second are still checked and
+     * counted. A command that is running on a host is not killed: it goes on, and the next apply waits for it. Further calls have no effect.
      */
     public void cancel() {
         cancelled = true;
     }
 
-    /** Returns whether {@link #cancel()} was called. */
+    /** Returns whether {@link #cancel()} was called or the deadline has passed. */
     public boolean isCancelled() {
-        return cancelled;
+        return isRequested() || isExpired();
+    }
+
+    boolean isRequested() {
+        return cancelled || (parent != null && parent.isRequested());
+    }
+
+    boolean isExpired() {
+        return (limit != null && Duration.ofNanos(System.nanoTime() - created).compareTo(limit) >= 0)
+                || (parent != null && parent.isExpired());
     }
 }

@@ -1,6 +1,8 @@
 package io.kha;
 
 import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that happened during an apply. The thread that called {@link Kha#apply(Plan, Consumer) apply} receives the events, one at a
@@ -8,7 +10,7 @@ import java.time.Duration;
  */
 public interface Event extends JsonDocument {
 
-    /** The name of the host; empty for the progress of a download, whose step is {@code downloads}. */
+    /** The name of the host; empty for the start and end of a call, and for the progress of a download, whose step is {@code downloads}. */
     String host();
 
     /** The id of the step; empty if the event does not belong to a step. */
@@ -89,6 +91,87 @@ public interface Event extends JsonDocument {
         @Override
         public String toString() {
             return host + ": " + step + ": WARNING: " + what;
+        }
+    }
+
+    /** A method of {@link Kha} was called; it may still wait for another call. Only {@link Kha.Builder#listener} gets this. */
+    final class CallStarted implements Event {
+        private final String call;
+
+        /** Creates the event. */
+        public CallStarted(String call) {
+            this.call = call;
+        }
+
+        @Override
+        public String host() {
+            return "";
+        }
+
+        @Override
+        public String step() {
+            return "";
+        }
+
+        /** The name of the method, such as {@code apply}. */
+        public String call() {
+            return call;
+        }
+
+        @Override
+        public String toString() {
+            return call + " started";
+        }
+    }
+
+    /** A method of {@link Kha} returns or throws. Only {@link Kha.Builder#listener} gets this. */
+    final class CallEnded implements Event {
+        private final String call;
+        private final Duration took;
+        private final String result;
+        private final @Nullable ErrorCode code;
+
+        /** Creates the event. */
+        public CallEnded(String call, Duration took, String result, @Nullable ErrorCode code) {
+            this.call = call;
+            this.took = took;
+            this.result = result;
+            this.code = code;
+        }
+
+        @Override
+        public String host() {
+            return "";
+        }
+
+        @Override
+        public String step() {
+            return "";
+        }
+
+        /** The name of the method, such as {@code apply}. */
+        public String call() {
+            return call;
+        }
+
+        /** The time since the call started. */
+        public Duration took() {
+            return took;
+        }
+
+        /** One of {@code done}, {@code cancelled} and {@code failed}. A plan with errors has failed; a report with findings is done. */
+        public String result() {
+            return result;
+        }
+
+        /** Why the call failed or was cancelled. */
+        public Optional<ErrorCode> code() {
+            return Optional.ofNullable(code);
+        }
+
+        @Override
+        public String toString() {
+            return call + " " + result + (code == null ? "" : " (" + code + ")") + " in " + took.toMillis() + " ms";
         }
     }
 

@@ -1,18 +1,14 @@
 package io.kha;
 
+import io.kha.Calls.Kind;
 import io.kha.internal.definition.Environment;
 import io.kha.internal.drill.DrillRun;
-import io.kha.internal.engine.Engine;
-import io.kha.internal.operations.Credentials;
 import io.kha.internal.operations.DeepVerification;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.operations.Histories;
 import io.kha.internal.operations.HostCheckRun;
 import io.kha.internal.operations.HostNames;
-import io.kha.internal.operations.Inventories;
 import io.kha.internal.operations.TakeOver;
-import io.kha.internal.operations.Verification;
-import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.StandardChecks;
 import io.kha.internal.recipe.node.PoolsCheck;
 import io.kha.internal.util.Build;
@@ -26,38 +22,30 @@ import io.kha.transport.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans, applies and verifies clusters. Methods block and can be called from any thread; a second call waits until the first has returned.
- * A listener of {@link #apply(Plan, Consumer) apply} must not call the same {@code Kha}, which would throw a {@link KhaException}.
- * Connections stay open until {@link #close()}.
+ * Plans, applies and verifies clusters. Methods block and can be called from any thread; calls wait for each other, until the
+ * thread is interrupted or the call is cancelled. But {@code status}, {@code verify}, {@code access}, {@code certificates}, {@code history},
+ * {@code snapshots}, {@code stages} and {@code adopt} wait only for one another, and not for an apply. A listener must not call the same
+ * {@code Kha}, which would throw a {@link KhaException}. Connections stay open until a call with another definition, or {@link #close()}.
+ *
+ * <p>If the masters belong to another cluster, a call throws with {@link ErrorCode#OTHER_CLUSTER}, or its plan says so.
  *
  * <p>A call that takes a cluster first looks up the DNS names of its hosts, and throws an {@link InvalidClusterException} if a name has no
  * usable address. An apply uses the addresses of its plan.
  */
 public final class Kha implements AutoCloseable {
-    private final Resources resources;
-    private final Engine engine;
     private final Recipe recipe;
     private final List<Check> checks;
-    private final Consumer<RunEvent> listener;
     private final List<StatusPart> parts = new ArrayList<>(StandardChecks.statusParts());
-    private final Inventories inventories;
     private final boolean incomplete;
-    private final Calls calls = new Calls();
-
-    /** Why the last apply of a cluster failed, by its name. Hosts keep only the output of detached commands. */
-    private final Map<String, Failure> failures = new HashMap<>();
+    private final Calls calls;
 
     private Kha(Transport transport, Builder options) {
         Libraries.exportToClassPath();
@@ -72,10 +60,7 @@ public final class Kha implements AutoCloseable {
             parts.addAll(api.statusParts());
         }
         checks.addAll(options.checks);
-        this.resources = new Resources(transport, options, api);
-        this.engine = resources.engine();
-        this.inventories = resources.inventories();
-        this.listener = resources.listener;
+        this.calls = new Calls(transport, options, api);
     }
 
     /** Creates a {@code Kha} with the standard recipe. Closing it closes the transport. */
@@ -160,7 +145,8 @@ public final class Kha implements AutoCloseable {
         }
 
         /**
-         * Adds a listener for the events of every apply, the progress of downloads, and the warnings of a backup. The thread that called {@code apply} calls it. A listener that is given to
+         * Adds a listener for the start and end of every call, the events of every apply, the progress of downloads, and warnings. It gets one
+         * event at a time, on the thread that made the call, so it holds up other calls while it blocks. A listener that is given to
          * {@code apply} is called after this one.
          */
         public Builder listener(Consumer<? super RunEvent> listener) {
@@ -170,7 +156,7 @@ public final class Kha implements AutoCloseable {
 
         /**
          * Adds a log for people: a line with the time for each connection, step, operation, and command that reads a host. Secrets are
-         * masked, and the wording may change. Any thread calls the consumer, one at a time; it must not throw.
+         * masked, and the wording may change. Any thread calls the consumer, one at a time and with the caller's MDC; it must not throw.
          */
         public Builder log(Consumer<? super String> lines) {
             logs.add(Objects.requireNonNull(lines, "lines"));
@@ -244,11 +230,8 @@ public final class Kha implements AutoCloseable {
     }
 
     /** The same, with a listener for the progress of downloads, such as {@link Progress#console()}. */
-    public synchronized Plan plan(Cluster cluster, Consumer<? super Event> listener, String... absent) {
-        var resolved = resources.resolved(cluster);
-        var names = HostNames.of(resolved, absent);
-        return planned(() ->
-                inventories.plan(resolved, listener, files -> resources.ordinary(resolved, recipe, files, names)));
+    public Plan plan(Cluster cluster, Consumer<? super Event> listener, String... absent) {
+        return planned("plan", cluster, it -> it.plan(cluster, recipe, listener, absent));
     }
 
     /**
@@ -260,8 +243,8 @@ public final class Kha implements AutoCloseable {
      *
      * @throws KhaException if the definition holds a worker that would be too far behind, does not fit a version between, or skips to a version that kha does not know
      */
-    public synchronized List<Cluster> stages(Cluster cluster) {
-        return calls.run(() -> resources.stages(cluster));
+    public List<Cluster> stages(Cluster cluster) {
+        return calls.read("stages", cluster, it -> it.stages(cluster));
     }
 
     /**
@@ -279,8 +262,8 @@ public final class Kha implements AutoCloseable {
     }
 
     /** The same, with this {@link Cluster#wording()}, which also holds for the reasons and warnings. */
-    public synchronized Cluster adopt(Host master, Wording wording) {
-        return calls.run(() -> Adoption.of(resources, master, wording, this::requireApi));
+    public Cluster adopt(Host master, Wording wording) {
+        return calls.run("adopt", "", Kind.FINDING, it -> Adoption.of(it, master, wording, this::requireApi));
     }
 
     /**
@@ -288,13 +271,13 @@ public final class Kha implements AutoCloseable {
      *
      * @throws KhaException if no master answers
      */
-    public synchronized List<Revision> history(Cluster cluster) {
-        return calls.run(() -> resources.history(cluster));
+    public List<Revision> history(Cluster cluster) {
+        return calls.read("history", cluster, it -> it.history(cluster));
     }
 
     /** The same without a definition, from this master and the others that its history names. The {@link Builder#listener listeners} get an {@link Event.Warned} for each of those that does not answer. */
-    public synchronized List<Revision> history(Host master) {
-        return calls.run(() -> resources.history(master, Wording.JAVA));
+    public List<Revision> history(Host master) {
+        return calls.run("history", "", Kind.FINDING, it -> it.history(master, Wording.JAVA));
     }
 
     /** The same from a backup's file, without any host. It is the history of the time when the file was written. */
@@ -329,25 +312,15 @@ public final class Kha implements AutoCloseable {
      *     request to the Kubernetes API is aborted and not repeated; it may still take effect. If the listener throws an exception, the
      *     apply ends in the same way and throws that exception
      */
-    public synchronized Outcome apply(
-            Plan plan, Consumer<? super Event> listener, Cancellation cancellation, String... absent) {
-        Objects.requireNonNull(plan, "plan");
+    public Outcome apply(Plan plan, Consumer<? super Event> listener, Cancellation cancellation, String... absent) {
+        var cluster = Objects.requireNonNull(plan, "plan").cluster();
         Objects.requireNonNull(listener, "listener");
-        Objects.requireNonNull(cancellation, "cancellation");
-        calls.requireReady();
-        Problem.requireNone(plan.errors());
-        requireApi(); // the plan may have been made elsewhere
-        var accepted = HostNames.of(plan.cluster(), absent);
-        if (plan.isUpToDate() && !plan.saved() && !plan.updatesHistory()) {
-            return new Outcome.Applied(0, 0);
-        }
-        Supplier<Outcome> run = () -> calls.run(() -> resources.apply(plan, recipe, accepted, listener, cancellation));
-        failures.remove(plan.cluster().name());
-        var outcome = listener instanceof Screen screen ? screen.during(plan, run) : run.get();
-        if (outcome instanceof Outcome.Failed failed) {
-            failures.put(plan.cluster().name(), failed.failure());
-        }
-        return outcome;
+        var own = Objects.requireNonNull(cancellation, "cancellation").child();
+        return calls.run("apply", cluster.name(), Kind.PLANNING, own, () -> new Outcome.Cancelled(0, plan), it -> {
+            Problem.requireNone(plan.errors());
+            requireApi(); // the plan may have been made elsewhere
+            return it.shown(plan, recipe, HostNames.of(cluster, absent), listener, own);
+        });
     }
 
     /**
@@ -361,18 +334,20 @@ public final class Kha implements AutoCloseable {
      *
      * @throws KhaException if a host did not answer or refused, with the reasons; the other hosts were taken over
      */
-    public synchronized void takeOver(Cluster cluster) {
-        TakeOver.requireNone(calls.run(() -> TakeOver.of(engine, resources.resolved(cluster))), cluster);
+    public void takeOver(Cluster cluster) {
+        calls.work("takeOver", cluster, it -> TakeOver.of(it.engine(), it.resolved(cluster)));
     }
 
     /**
      * Checks whether the cluster works as defined and is highly available. Changes nothing. If a check throws an exception, the report has
      * it as a finding, and the other checks still run.
      */
-    public synchronized Report verify(Cluster cluster) {
-        var resolved = resources.resolved(cluster);
-        var report = calls.run(() -> Verification.of(engine, resolved, inventories.read(resolved), checks, parts));
-        return incomplete ? MissingApi.addTo(report) : report;
+    public Report verify(Cluster cluster) {
+        return calls.read("verify", cluster, it -> verified(target(it, it.resolved(cluster))));
+    }
+
+    private Report verified(DrillTarget target) throws InterruptedException {
+        return incomplete ? MissingApi.addTo(target.verify()) : target.verify();
     }
 
     /**
@@ -380,8 +355,8 @@ public final class Kha implements AutoCloseable {
      * on a running cluster. Installs nothing, takes no locks and no ports, and leaves nothing behind. A host where something cannot be
      * tried is an error in the report.
      */
-    public synchronized Report checkHosts(Cluster cluster) {
-        return calls.run(new HostCheckRun(engine, resources.resolved(cluster))::run);
+    public Report checkHosts(Cluster cluster) {
+        return calls.work("checkHosts", cluster, it -> new HostCheckRun(it.engine(), it.resolved(cluster)).run());
     }
 
     /**
@@ -389,34 +364,34 @@ public final class Kha implements AutoCloseable {
      * nodes with packets of full size, a Service, and DNS. Needs no Internet. Locks the masters meanwhile, and deletes the pods again, also
      * those of a run that was killed. What could not be tried is a finding.
      */
-    public synchronized Report verifyDeeply(Cluster cluster) {
-        var plain = verify(cluster);
-        return calls.run(() -> DeepVerification.after(plain, target(resources.resolved(cluster))));
+    public Report verifyDeeply(Cluster cluster) {
+        return calls.work("verifyDeeply", cluster, it -> {
+            var target = target(it, it.resolved(cluster));
+            return DeepVerification.after(verified(target), target);
+        });
     }
 
     /**
      * Returns the state of a cluster: hosts and nodes, leaders, the holder of the VIP, etcd and certificates. Changes nothing and takes no
      * locks. Executes once on each host, in parallel. The result includes unreachable hosts, with the reason.
      */
-    public synchronized ClusterStatus status(Cluster cluster) {
-        return calls.run(() -> resources.status(cluster, parts));
+    public ClusterStatus status(Cluster cluster) {
+        return calls.read("status", cluster, it -> it.status(cluster, parts));
     }
 
     /**
      * Writes a ZIP archive for a ticket, of at most 50 MB before compression: the status, the findings, the plan and the definition, and
      * from each host the journals, the logs of the system's pods, the output of failed commands, and the settings. Secrets are masked. If
-     * this {@code Kha} ran the cluster's last apply and it failed, the archive has that failure too.
+     * this {@code Kha} ran the cluster's last apply, with an equal definition, and it failed, the archive has that failure too.
      *
      * <p>Changes nothing, takes no locks, and works without the API. Hosts that do not answer are left out; the result names them.
      *
      * @throws KhaException if the file exists or cannot be written
      */
-    public synchronized Diagnosis diagnose(Cluster cluster, Path file) {
-        var resolved = resources.resolved(cluster);
+    public Diagnosis diagnose(Cluster cluster, Path file) {
         Objects.requireNonNull(file, "file");
-        var failure = Optional.ofNullable(failures.get(resolved.name()));
-        var run = resources.diagnosis(resolved, recipe, checks, parts, failure);
-        return calls.run(() -> run.into(file));
+        return calls.work("diagnose", cluster, it -> it.diagnosis(it.resolved(cluster), recipe, checks, parts)
+                .into(file));
     }
 
     /** Returns a drill with the default parts. See {@link #drill(Cluster, Consumer)}. */
@@ -429,15 +404,16 @@ public final class Kha implements AutoCloseable {
      *
      * @throws KhaException if the cluster is not healthy; the message lists the findings
      */
-    public synchronized Drill drill(Cluster cluster, Consumer<? super Drill.Options> options) {
-        var resolved = resources.resolved(cluster);
-        var drill = Drill.of(resolved, options);
-        calls.run(() -> DrillRun.requireHealthy(target(resolved)));
-        return drill;
+    public Drill drill(Cluster cluster, Consumer<? super Drill.Options> options) {
+        return calls.work("drill", cluster, it -> {
+            var drill = Drill.of(it.resolved(cluster), options);
+            DrillRun.requireHealthy(target(it, drill.cluster()));
+            return drill;
+        });
     }
 
-    private DrillTarget target(Cluster cluster) {
-        return new DrillTarget(engine, cluster, inventories.read(cluster), checks, parts);
+    private DrillTarget target(Resources it, Cluster cluster) {
+        return new DrillTarget(it.engine(), cluster, it.inventories().read(cluster), checks, parts);
     }
 
     /** Carries out a drill without reporting progress. */
@@ -453,10 +429,11 @@ public final class Kha implements AutoCloseable {
      * @param cancellation can end the drill before the next part
      * @throws KhaException if the cluster is not healthy at the beginning; then nothing was stopped
      */
-    public synchronized DrillReport run(Drill drill, Consumer<? super String> listener, Cancellation cancellation) {
-        return calls.run(() -> {
-            try (var target = target(drill.cluster())) {
-                return new DrillRun(target, drill, listener::accept, cancellation).run();
+    public DrillReport run(Drill drill, Consumer<? super String> listener, Cancellation cancellation) {
+        var own = cancellation.child();
+        return calls.run("run", drill.cluster().name(), Kind.WORKING, own, Calls::notBegun, it -> {
+            try (var target = target(it, drill.cluster())) {
+                return new DrillRun(target, drill, listener::accept, own).run();
             }
         });
     }
@@ -466,8 +443,8 @@ public final class Kha implements AutoCloseable {
      *
      * @throws KhaException if no master that answers has a control plane
      */
-    public synchronized Access access(Cluster cluster) {
-        return calls.run(new Credentials(engine, resources.resolved(cluster))::admin);
+    public Access access(Cluster cluster) {
+        return calls.read("access", cluster, it -> it.credentials(cluster).admin());
     }
 
     /**
@@ -476,13 +453,13 @@ public final class Kha implements AutoCloseable {
      * @param life how long the certificate is valid, at most as long as the authority. Kubernetes cannot revoke it earlier
      * @throws KhaException if no master that answers has the authority's key
      */
-    public synchronized Access access(Cluster cluster, String user, Duration life, String... groups) {
-        return calls.run(() -> new Credentials(engine, resources.resolved(cluster)).person(user, life, groups));
+    public Access access(Cluster cluster, String user, Duration life, String... groups) {
+        return calls.read("access", cluster, it -> it.credentials(cluster).person(user, life, groups));
     }
 
     /** Returns every certificate on the hosts, the one that ends first at the front. Throws a {@link KhaException} if a host does not answer. */
-    public synchronized List<CertificateStatus> certificates(Cluster cluster) {
-        return calls.run(new Credentials(engine, resources.resolved(cluster))::certificates);
+    public List<CertificateStatus> certificates(Cluster cluster) {
+        return calls.read("certificates", cluster, it -> it.credentials(cluster).certificates());
     }
 
     /**
@@ -491,8 +468,8 @@ public final class Kha implements AutoCloseable {
      * @param absent the names of hosts that are allowed to be absent
      * @return the requests whose certificates are missing, wrong or near their end; {@code NAME.csr} is to get {@code NAME.crt} beside it
      */
-    public synchronized List<Path> requests(Cluster cluster, String... absent) {
-        return calls.run(() -> new Credentials(engine, resources.resolved(cluster)).requests(absent));
+    public List<Path> requests(Cluster cluster, String... absent) {
+        return calls.work("requests", cluster, it -> it.credentials(cluster).requests(absent));
     }
 
     /**
@@ -502,11 +479,12 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if no master that answers has a control plane, the token cannot be created, the endpoint is a
      *     {@link NodeProxy}, or kubelets need {@linkplain Pki#kubeletServingCertificates serving certificates}
      */
-    public synchronized JoinCommand joinCommand(Cluster cluster, Duration life) {
-        var resolved = resources.resolved(cluster);
-        requireApi();
-        return JoinCommand.of(
-                resolved, access(resolved), calls.run(() -> new Credentials(engine, resolved).joinToken(life)));
+    public JoinCommand joinCommand(Cluster cluster, Duration life) {
+        return calls.work("joinCommand", cluster, it -> {
+            var credentials = it.credentials(cluster);
+            requireApi();
+            return JoinCommand.of(credentials.cluster(), credentials.admin(), credentials.joinToken(life));
+        });
     }
 
     /**
@@ -515,8 +493,8 @@ public final class Kha implements AutoCloseable {
      *
      * @param absent the names of hosts that are allowed to be absent, and then stay as they are
      */
-    public synchronized Plan resetCluster(Cluster cluster, String... absent) {
-        return calls.run(() -> resources.resetCluster(cluster, absent));
+    public Plan resetCluster(Cluster cluster, String... absent) {
+        return calls.run("resetCluster", Calls.name(cluster), Kind.PLANNING, it -> it.resetCluster(cluster, absent));
     }
 
     /**
@@ -525,8 +503,8 @@ public final class Kha implements AutoCloseable {
      *
      * @param names the names of hosts of the cluster
      */
-    public synchronized Plan resetHosts(Cluster cluster, String... names) {
-        return planned(() -> resources.resetHosts(cluster, names));
+    public Plan resetHosts(Cluster cluster, String... names) {
+        return planned("resetHosts", cluster, it -> it.resetHosts(cluster, names));
     }
 
     /**
@@ -535,8 +513,8 @@ public final class Kha implements AutoCloseable {
      *
      * @return the size of the snapshot in bytes, without compression
      */
-    public synchronized long backup(Cluster cluster, Backup backup) {
-        return calls.run(() -> resources.backup(cluster, backup).run(listener));
+    public long backup(Cluster cluster, Backup backup) {
+        return calls.work("backup", cluster, it -> it.backup(cluster, backup).run(it.listener));
     }
 
     /**
@@ -548,16 +526,16 @@ public final class Kha implements AutoCloseable {
      * @throws IllegalArgumentException if etcd has no member of that name in the definition
      * @throws KhaException if another member of the same etcd answers and has newer data; the message names it
      */
-    public synchronized long backup(Cluster cluster, Backup backup, String survivor) {
-        return calls.run(() -> resources.backup(cluster, backup).from(survivor, listener));
+    public long backup(Cluster cluster, Backup backup, String survivor) {
+        return calls.work("backup", cluster, it -> it.backup(cluster, backup).from(survivor, it.listener));
     }
 
     /**
      * Returns the snapshots that kha has kept before upgrades, rotations and restores, and those of a {@link SnapshotTimer}, the newest first.
      * Hosts that do not answer are left out. A reset deletes a host's snapshots, so {@link #copy} one first.
      */
-    public synchronized List<KeptSnapshot> snapshots(Cluster cluster) {
-        return calls.run(() -> resources.snapshots(cluster));
+    public List<KeptSnapshot> snapshots(Cluster cluster) {
+        return calls.read("snapshots", cluster, it -> it.snapshots(cluster));
     }
 
     /**
@@ -566,8 +544,8 @@ public final class Kha implements AutoCloseable {
      *
      * @return the size of the snapshot in bytes, without compression
      */
-    public synchronized long copy(Cluster cluster, KeptSnapshot snapshot, Backup backup) {
-        return calls.run(() -> resources.copy(cluster, snapshot, backup));
+    public long copy(Cluster cluster, KeptSnapshot snapshot, Backup backup) {
+        return calls.work("copy", cluster, it -> it.copy(cluster, snapshot, backup));
     }
 
     /**
@@ -577,18 +555,18 @@ public final class Kha implements AutoCloseable {
      * @return the result, also for a backup that does not work: see {@link Rehearsal#passed()}
      * @throws KhaException if the backup could not be tried, for example because no master has enough memory
      */
-    public synchronized Rehearsal rehearse(Cluster cluster, Backup backup) {
-        return calls.run(() -> resources.rehearsal(cluster).of(backup));
+    public Rehearsal rehearse(Cluster cluster, Backup backup) {
+        return calls.work("rehearse", cluster, it -> it.rehearsal(cluster).of(backup));
     }
 
     /** The same for a kept snapshot. */
-    public synchronized Rehearsal rehearse(Cluster cluster, KeptSnapshot snapshot) {
-        return calls.run(() -> resources.rehearsal(cluster).of(snapshot.master(), snapshot.folder()));
+    public Rehearsal rehearse(Cluster cluster, KeptSnapshot snapshot) {
+        return calls.work("rehearse", cluster, it -> it.rehearsal(cluster).of(snapshot.master(), snapshot.folder()));
     }
 
     /** Checks a kept snapshot, and returns a plan that <b>takes the cluster back</b> to it, as {@link #restore(Cluster, Backup, String...)} does. */
-    public synchronized Plan restore(Cluster cluster, KeptSnapshot snapshot, String... absent) {
-        return planned(() -> resources.restore(cluster, recipe, snapshot, absent));
+    public Plan restore(Cluster cluster, KeptSnapshot snapshot, String... absent) {
+        return planned("restore", cluster, it -> it.restore(cluster, recipe, snapshot, absent));
     }
 
     /**
@@ -596,7 +574,7 @@ public final class Kha implements AutoCloseable {
      * backup's minor version of Kubernetes. Hosts that do not fit the backup are wiped and join again, as {@link Plan#destroys()} says. Changes nothing until
      * this {@code Kha} applies the plan. After an interruption, call this again: the new plan goes on from there.
      */
-    public synchronized Plan restore(Cluster cluster, Backup backup) {
+    public Plan restore(Cluster cluster, Backup backup) {
         return restore(cluster, backup, new String[0]);
     }
 
@@ -607,8 +585,8 @@ public final class Kha implements AutoCloseable {
      * @param absent the names of workers that may be left out, as in {@link #plan}
      * @throws IllegalArgumentException if a name is not that of a worker, or if the worker is a member of etcd
      */
-    public synchronized Plan restore(Cluster cluster, Backup backup, String... absent) {
-        return planned(() -> resources.restore(cluster, recipe, backup, absent));
+    public Plan restore(Cluster cluster, Backup backup, String... absent) {
+        return planned("restore", cluster, it -> it.restore(cluster, recipe, backup, absent));
     }
 
     /**
@@ -619,8 +597,8 @@ public final class Kha implements AutoCloseable {
      * @param absent the names of workers that are allowed to be absent
      * @throws IllegalArgumentException if a name is not that of a worker, or is that of a member of etcd
      */
-    public synchronized Plan undoRestore(Cluster cluster, String... absent) {
-        return planned(() -> resources.undoRestore(cluster, recipe, absent));
+    public Plan undoRestore(Cluster cluster, String... absent) {
+        return planned("undoRestore", cluster, it -> it.undoRestore(cluster, recipe, absent));
     }
 
     /**
@@ -628,8 +606,8 @@ public final class Kha implements AutoCloseable {
      *
      * @param keys what to replace; later stages need none, and take no others. An authority becomes the definition's, or else a new one
      */
-    public synchronized Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
-        return planned(() -> resources.rotate(cluster, stage, keys));
+    public Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
+        return planned("rotate", cluster, it -> it.rotate(cluster, stage, keys));
     }
 
     /**
@@ -639,8 +617,8 @@ public final class Kha implements AutoCloseable {
      *
      * @param absent the names of hosts that are allowed to be absent, and then keep their certificates
      */
-    public synchronized Plan renew(Cluster cluster, String... absent) {
-        return planned(() -> resources.renew(cluster, absent));
+    public Plan renew(Cluster cluster, String... absent) {
+        return planned("renew", cluster, it -> it.renew(cluster, absent));
     }
 
     private void requireApi() {
@@ -649,20 +627,24 @@ public final class Kha implements AutoCloseable {
         }
     }
 
-    private Plan planned(Calls.Blocking<Plan> planning) {
-        return incomplete ? MissingApi.addTo(calls.run(planning)) : calls.run(planning);
+    private Plan planned(String call, Cluster cluster, Calls.Work<Plan> planning) {
+        Calls.Work<Plan> work = incomplete ? it -> MissingApi.addTo(planning.run(it)) : planning;
+        return calls.run(call, Calls.name(cluster), Kind.PLANNING, work);
     }
 
     /**
-     * Closes the connections and ends kha's threads. Continues if a part fails to close, and throws the first exception at the end. Further
+     * Cancels a running apply or drill and all calls that wait, and waits until the running calls have ended. Then closes the connections
+     * and ends kha's threads. Continues if a part fails to close, and throws the first exception at the end. Further
      * calls have no effect.
      */
     @Override
-    public synchronized void close() {
-        calls.requireIdle();
-        if (!calls.isClosed()) {
-            calls.close();
-            resources.close();
-        }
+    public void close() {
+        calls.close();
+    }
+
+    /** Names the transport, and says whether calls are running. */
+    @Override
+    public String toString() {
+        return calls.toString();
     }
 }

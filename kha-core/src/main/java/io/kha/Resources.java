@@ -5,10 +5,11 @@ import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.DaemonThreads;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
-import io.kha.internal.engine.SystemSource;
 import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.model.SameCluster;
 import io.kha.internal.operations.BackupRun;
 import io.kha.internal.operations.ClusterJob;
+import io.kha.internal.operations.Credentials;
 import io.kha.internal.operations.DiagnosisRun;
 import io.kha.internal.operations.Histories;
 import io.kha.internal.operations.HostNames;
@@ -25,22 +26,28 @@ import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
+import io.kha.step.Source;
 import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link Kha} has to close: connections, its own threads, unpacked archives. */
+/** What one call at a time works with: connections, its own threads, unpacked archives. */
 final class Resources implements AutoCloseable {
+    private static final int KEPT_FAILURES = 100;
+
+    final Semaphore turn = new Semaphore(1, true);
     private final Transport transport;
     private final String author;
     private final Engine engine;
@@ -50,11 +57,22 @@ final class Resources implements AutoCloseable {
     private final @Nullable Function<String, List<String>> resolver;
     private final @Nullable ExecutorService own;
 
-    Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api) {
+    /** Why the last apply of a cluster failed, by its name. Hosts keep only the output of detached commands. */
+    private final Map<String, Map.Entry<Cluster, Failure>> failures = new LinkedHashMap<>();
+
+    /** What all resources of a {@link Kha} have in common. */
+    record Shared(
+            Source source,
+            String id,
+            Consumer<RunEvent> listener,
+            List<Consumer<? super String>> logs,
+            InventoryReader reader) {}
+
+    Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api, Shared shared) {
         this.transport = transport;
         this.author = options.author;
-        var log = new CallLog(options.logs);
-        this.listener = options.listener.andThen(log::event);
+        var log = new CallLog(shared.logs());
+        this.listener = shared.listener().andThen(log::event);
         this.resolver = options.resolver;
         var executor = options.executor;
         if (executor == null) {
@@ -63,15 +81,11 @@ final class Resources implements AutoCloseable {
         } else {
             own = null;
         }
-        var source = options.source != null ? options.source : new SystemSource(transport);
-        var id = Long.toHexString(source.random().nextLong());
-        var holder = "kha " + ProcessHandle.current().pid() + "-" + id;
-        this.engine =
-                new Engine(new Connections(transport, executor, options.parallelism, holder, log), source, api, id);
+        var holder = "kha " + ProcessHandle.current().pid() + "-" + shared.id();
+        var connections = new Connections(transport, executor, options.parallelism, holder, log);
+        this.engine = new Engine(connections, shared.source(), api, shared.id());
         this.restores = new Restores(engine, transport);
-        var reader =
-                options.fileCache == null ? new InventoryReader(options.downloadCache) : options.fileCache.reader();
-        this.inventories = new Inventories(reader, engine, transport, listener, options.downloadCache);
+        this.inventories = new Inventories(shared.reader(), engine, transport, listener, options.downloadCache);
     }
 
     static @Nullable ClusterApi chosenApi(@Nullable ClusterApi given, @Nullable Recipe recipe) {
@@ -117,6 +131,30 @@ final class Resources implements AutoCloseable {
                 plan, job, author, listener.andThen(event -> progress.accept(event.event())), idle, cancellation);
     }
 
+    /** Applies a plan with the display of its progress, and keeps a failure for a diagnosis. */
+    Outcome shown(
+            Plan plan, Recipe recipe, Set<String> absent, Consumer<? super Event> progress, Cancellation cancellation)
+            throws InterruptedException {
+        if (plan.isUpToDate() && !plan.saved() && !plan.updatesHistory()) {
+            return new Outcome.Applied(0, 0);
+        }
+        var cluster = plan.cluster();
+        failures.remove(cluster.name());
+        Screen.Run run = () -> apply(plan, recipe, absent, progress, cancellation);
+        var outcome = progress instanceof Screen screen ? screen.during(plan, run) : run.get();
+        if (outcome instanceof Outcome.Failed failed) {
+            failures.put(cluster.name(), Map.entry(cluster, failed.failure()));
+        }
+        if (failures.size() > KEPT_FAILURES) {
+            failures.remove(failures.keySet().iterator().next());
+        }
+        return outcome;
+    }
+
+    Credentials credentials(Cluster cluster) {
+        return new Credentials(engine, resolved(cluster));
+    }
+
     Plan resetCluster(Cluster cluster, String... absent) throws InterruptedException {
         var resolved = resolved(cluster);
         return engine.plan(resolved, ClusterJob.resetCluster(HostNames.of(resolved, absent)));
@@ -160,7 +198,14 @@ final class Resources implements AutoCloseable {
     }
 
     List<Cluster> stages(Cluster cluster) throws InterruptedException {
-        return UpgradeStages.of(engine, cluster, resolved(cluster));
+        try {
+            return UpgradeStages.of(engine, cluster, resolved(cluster));
+        } catch (KhaException e) {
+            if (e.code().equals(ErrorCode.OTHER_CLUSTER)) {
+                return List.of(cluster); // whose plan names all such hosts
+            }
+            throw e;
+        }
     }
 
     List<Revision> history(Cluster cluster) throws InterruptedException {
@@ -171,12 +216,21 @@ final class Resources implements AutoCloseable {
         return Revision.of(Histories.ofMaster(engine, master, host -> entry(host, wording), listener));
     }
 
+    Plan plan(Cluster cluster, Recipe recipe, Consumer<? super Event> progress, String... absent)
+            throws InterruptedException {
+        var resolved = resolved(cluster);
+        var names = HostNames.of(resolved, absent);
+        return inventories.plan(resolved, progress, files -> ordinary(resolved, recipe, files, names));
+    }
+
     Plan ordinary(Cluster cluster, Recipe recipe, Inventory files, Set<String> absent) throws InterruptedException {
         return restores.ordinary(cluster, ClusterJob.apply(recipe, files, absent));
     }
 
-    DiagnosisRun diagnosis(
-            Cluster cluster, Recipe recipe, List<Check> checks, List<StatusPart> parts, Optional<Failure> failure) {
+    DiagnosisRun diagnosis(Cluster cluster, Recipe recipe, List<Check> checks, List<StatusPart> parts) {
+        var failure = Optional.ofNullable(failures.get(cluster.name()))
+                .filter(last -> SameCluster.is(last.getKey(), cluster))
+                .map(Map.Entry::getValue);
         return new DiagnosisRun(
                 engine,
                 cluster,
@@ -233,17 +287,13 @@ final class Resources implements AutoCloseable {
         return inventories;
     }
 
-    /** Closes each part, whatever becomes of another. */
+    /** Closes what is left once the engine and the transport are closed. */
     @Override
     public void close() {
         try (inventories;
                 restores) {
-            try (transport) {
-                engine.close();
-            } finally {
-                if (own != null) {
-                    DaemonThreads.end(own);
-                }
+            if (own != null) {
+                DaemonThreads.end(own);
             }
         }
     }

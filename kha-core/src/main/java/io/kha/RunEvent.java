@@ -39,13 +39,13 @@ public final class RunEvent implements JsonDocument {
         return event;
     }
 
-    /** The name of the cluster. */
+    /** The name of the cluster; empty at the start and end of a call that takes only a master. */
     public String cluster() {
         return cluster;
     }
 
     /**
-     * The id of the apply: the same for all of its events, and different for every apply. A run that finds a host locked names the holder
+     * The id of the call: the same for all of its events, and different for every call. A run that finds a host locked names the holder
      * by the part before the last hyphen.
      */
     public String run() {

@@ -2,7 +2,9 @@ package io.kha;
 
 import io.kha.internal.document.ApplyPage;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -11,6 +13,7 @@ import java.util.function.Consumer;
  */
 public final class Timeline implements Consumer<RunEvent> {
     private final List<RunEvent> events = new ArrayList<>();
+    private final Set<String> otherCalls = new HashSet<>();
 
     private Timeline() {}
 
@@ -22,6 +25,18 @@ public final class Timeline implements Consumer<RunEvent> {
     /** Adds an event. The first event of another apply removes those of the one before. */
     @Override
     public synchronized void accept(RunEvent event) {
+        if (event.event() instanceof Event.CallStarted started) {
+            if (!started.call().equals("apply")) {
+                otherCalls.add(event.run());
+            }
+        } else if (event.event() instanceof Event.CallEnded) {
+            otherCalls.remove(event.run());
+        } else if (!otherCalls.contains(event.run())) {
+            add(event);
+        }
+    }
+
+    private void add(RunEvent event) {
         if (!events.isEmpty() && !events.get(0).run().equals(event.run())) {
             events.clear();
         }

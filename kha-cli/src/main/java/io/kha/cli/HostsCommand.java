@@ -1,5 +1,6 @@
 package io.kha.cli;
 
+import io.kha.Event;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.testing.SimulatedFleet;
@@ -48,11 +49,14 @@ abstract class HostsCommand extends Subcommand {
         return simulated.apply(folder.get());
     }
 
-    /** For a command that only reads, and whose only events are warnings. */
+    /** For a command that only reads, and shows warnings. */
     final Kha reader(Login login, List<Host> asked) {
         var it = terminal();
         var hosts = hosts(login, folder -> SimulatedFleet.keptIn(folder, asked));
-        return Kha.over(
-                hosts, options -> log.addTo(options).listener(told -> it.err().println(it.shown(told.event()))));
+        return Kha.over(hosts, options -> log.addTo(options).listener(told -> {
+            if (told.event() instanceof Event.Warned) {
+                it.err().println(it.shown(told.event()));
+            }
+        }));
     }
 }

@@ -333,6 +333,11 @@ public final class SimulatedFleet implements Transport {
         return locked(() -> new SimulatedApi(this, List.of()).ask(method, path, contentType, body));
     }
 
+    /** The same for one of several clusters on these hosts. */
+    public ApiAnswer ask(Cluster cluster, String method, String path, String contentType, String body) {
+        return locked(() -> api(cluster).ask(method, path, contentType, body));
+    }
+
     /** Makes kha download a definition's programs for these hosts too, as a test of a mirror needs. By default they get stand-ins. */
     public void realDownloads() {
         parts.programs.downloaded = true;

@@ -90,7 +90,7 @@ public final class ClusterClient implements AutoCloseable {
                 .proxy(Proxy.NO_PROXY)
                 .connectTimeout(CONNECT);
         if (hosts instanceof SimulatedFleet fleet) {
-            http.addInterceptor(new SimulatedAnswers(fleet));
+            http.addInterceptor(new SimulatedAnswers(fleet, cluster));
         } else if (hosts.cluster().isPresent()) {
             throw new IllegalArgumentException(
                     "the transport wraps simulated hosts, which have no tunnels: pass the SimulatedFleet itself");

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.ErrorCode;
 import io.kha.Hardening;
 import io.kha.Host;
 import io.kha.InterruptedRunException;
 import io.kha.Kha;
+import io.kha.KhaException;
 import io.kha.Loss;
 import io.kha.Programs;
 import io.kha.Report;
@@ -173,7 +175,10 @@ class DeepVerificationTest {
     @Test
     void noPodStartsInAnotherCluster() {
         fleet.host("m1").write("/var/lib/kha/cluster", "other\n");
-        says("could not be made: a master belongs to another cluster", finds("deep/pods"));
+        assertEquals(
+                ErrorCode.OTHER_CLUSTER,
+                assertThrows(KhaException.class, () -> kha.verifyDeeply(cluster)).code());
+        assertEquals(List.of(), objects(fleet));
     }
 
     @Test

@@ -46,7 +46,7 @@ final class Internals {
 
     /** Plans again, because a plan has only descriptions of its operations. */
     static List<Wait> waits(Plan plan, Job job, Kha kha) {
-        var engine = field(kha, "engine");
+        var engine = field(field(field(kha, "calls"), "main"), "engine");
         var cluster = plan.cluster();
         var planner = call(engine, "planner", cluster, job, call(engine, "begin", cluster));
         var waits = new ArrayList<Wait>();
@@ -66,7 +66,7 @@ final class Internals {
 
     /** The job that an apply takes for a plan. */
     static Job job(Kha kha, Plan plan) {
-        var resources = field(kha, "resources");
+        var resources = field(field(kha, "calls"), "main");
         var inventories = (Inventories) field(resources, "inventories");
         var restores = (Restores) field(resources, "restores");
         try {

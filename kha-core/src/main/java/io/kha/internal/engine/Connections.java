@@ -2,8 +2,8 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.SshLogin;
 import io.kha.internal.handover.Handover;
+import io.kha.internal.model.SameCluster;
 import io.kha.internal.util.FailLate;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
@@ -258,18 +258,17 @@ public final class Connections implements AutoCloseable {
         return log.timed(host, "connect", () -> its == null ? transport.connect(host) : transport.connect(host, its));
     }
 
-    /** Sets the cluster whose hosts are connected to from now on. */
-    void use(Cluster cluster) {
+    /** Sets the cluster whose hosts are connected to from now on, and closes the connections of any other. */
+    void use(Cluster cluster) throws InterruptedException {
         var before = this.cluster;
+        if (before != null && !SameCluster.is(before, cluster)) {
+            tasks.begin();
+            FailLate.of(connections.keySet(), this::drop);
+            tasks.drain(); // work of an interrupted call may still connect
+            FailLate.of(connections.keySet(), this::drop);
+        }
         this.cluster = cluster;
         log.use(cluster);
-        // With another login, the same private address may be another machine.
-        for (var host : List.copyOf(connections.keySet())) {
-            if (before != null && !SshLogin.of(before, host).equals(SshLogin.of(cluster, host))) {
-                drop(Fleet.API);
-                drop(host);
-            }
-        }
     }
 
     /** Lets the hosts hand files on until {@link #release()}, which ends their servers. */

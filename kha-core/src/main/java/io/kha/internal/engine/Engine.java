@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cancellation;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Highlight;
 import io.kha.Host;
@@ -12,6 +13,7 @@ import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.engine.OwnerCheck.Foreign;
 import io.kha.internal.handover.Handover;
 import io.kha.internal.step.HealthPart;
 import io.kha.internal.step.Symptom;
@@ -42,15 +44,34 @@ public final class Engine implements AutoCloseable {
     @Nullable
     private final ClusterApi api;
 
-    private final String id;
-    private int runs;
+    private String id;
+    private Owners owners = new Owners() {};
+    private Foreign whenReading = Foreign.LEFT_TO_STEPS;
 
-    /** Creates an engine. The names of its runs begin with {@code id}. */
+    /** Creates an engine. Its events have this id until a call begins. */
     public Engine(Connections connections, Source source, @Nullable ClusterApi api, String id) {
         this.id = id;
         this.connections = connections;
         this.source = source;
         this.api = api;
+    }
+
+    /**
+     * Begins a call, whose events have this id.
+     *
+     * @param seesAll whether plain reads show hosts of other clusters too, because a plan decides about them
+     */
+    public void beginCall(String id, Owners owners, boolean seesAll) {
+        this.id = id;
+        this.owners = owners;
+        this.whenReading = seesAll ? Foreign.LEFT_TO_STEPS : Foreign.LEFT_OUT;
+    }
+
+    /** For a call that cannot do without a host: throws if it has reached one of another cluster. */
+    public void requireOwnHosts() {
+        owners.foreign().values().stream().findFirst().ifPresent(why -> {
+            throw new KhaException(ErrorCode.OTHER_CLUSTER, why.toString());
+        });
     }
 
     /** Plans without the job's absent hosts, unless they answer and are fit. */
@@ -91,7 +112,8 @@ public final class Engine implements AutoCloseable {
             Plan given, Job job, String author, Consumer<RunEvent> listener, Runnable idle, Cancellation cancellation)
             throws InterruptedException {
         var plan = given;
-        var reporter = new EventReporter(given.cluster(), id + "-" + ++runs, source::now, listener);
+        connections.use(given.cluster());
+        var reporter = new EventReporter(given.cluster(), id, source::now, listener);
         if (given.saved()) {
             var before = connections.executions();
             var facts = UnfitWorkers.asIn(given, facts(given.cluster(), job.leftAlone(given.cluster())));
@@ -162,9 +184,9 @@ public final class Engine implements AutoCloseable {
         apply(plan, job, "", event -> {}, () -> {}, Cancellation.create()).orThrow();
     }
 
-    /** Gives a listener an event that belongs to the last run. */
+    /** Gives a listener an event that belongs to the running call. */
     public void tell(Cluster cluster, Consumer<RunEvent> listener, Event event) {
-        new EventReporter(cluster, id + "-" + runs, source::now, listener).accept(event);
+        new EventReporter(cluster, id, source::now, listener).accept(event);
     }
 
     /** Reads some hosts once. */
@@ -243,12 +265,12 @@ public final class Engine implements AutoCloseable {
     }
 
     /** Begins the work on a cluster, of which nothing is known yet. */
-    private Facts begin(Cluster cluster) {
+    private Facts begin(Cluster cluster) throws InterruptedException {
         connections.tasks().begin();
         return facts(cluster, cluster.outForRepair());
     }
 
-    private Facts facts(Cluster cluster, List<Host> leftAlone) {
+    private Facts facts(Cluster cluster, List<Host> leftAlone) throws InterruptedException {
         connections.use(cluster);
         var facts = new Facts(source::now, Redactor.of(cluster));
         leftAlone.forEach(host -> facts.leaveOut(host, AbsentHosts.outForRepair(host, cluster)));
@@ -256,11 +278,15 @@ public final class Engine implements AutoCloseable {
     }
 
     private Survey survey(Cluster cluster, Facts facts, Job job) {
-        return new Survey(cluster, connections, facts, job.inventory(), job.identityReads(), job.historyReads(), api);
+        var treatment = job.judgesOwners() ? Foreign.LEFT_TO_STEPS : Foreign.REFUSED;
+        var check = new OwnerCheck(owners, treatment, view(cluster, facts, Inventory.EMPTY), facts);
+        return new Survey(
+                cluster, connections, facts, job.inventory(), job.identityReads(), job.historyReads(), check, api);
     }
 
     private Survey survey(Cluster cluster, Facts facts, Inventory inventory) {
-        return new Survey(cluster, connections, facts, inventory, List.of(), List.of(), api);
+        var check = new OwnerCheck(owners, whenReading, view(cluster, facts, Inventory.EMPTY), facts);
+        return new Survey(cluster, connections, facts, inventory, List.of(), List.of(), check, api);
     }
 
     private Fleet view(Cluster cluster, Facts facts, Inventory inventory) {

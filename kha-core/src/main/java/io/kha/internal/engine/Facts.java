@@ -129,7 +129,7 @@ final class Facts {
         of(host).leftOut = warning;
     }
 
-    /** The warning about a host that is left out; null for any other host. */
+    /** Why a host is left out, which is an error if another cluster has it; null for any other host. */
     @Nullable
     Problem leftOut(Host host) {
         return of(host).leftOut;

@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.ParseCache;
 import io.kha.internal.step.PlannedFleet;
@@ -15,6 +16,7 @@ import io.kha.transport.Read;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +78,11 @@ final class FleetView implements PlannedFleet, FleetCache {
     @Override
     public boolean postpones(String step) {
         return postponed.test(step);
+    }
+
+    @Override
+    public Optional<Problem> foreign(Host host) {
+        return Optional.ofNullable(facts.leftOut(host)).filter(why -> why.severity() == Problem.Severity.ERROR);
     }
 
     FleetView postponing(Predicate<String> steps) {

@@ -71,6 +71,9 @@ public interface Job {
     /** What is read of the masters to tell which cluster they have. */
     List<Read<?>> identityReads();
 
+    /** Whether its steps decide about hosts of other clusters, as those of a reset do. Otherwise the engine refuses such hosts. */
+    boolean judgesOwners();
+
     /** What is read of the masters for the cluster's history; empty if the job has nothing to do with it. */
     List<Read<?>> historyReads();
 

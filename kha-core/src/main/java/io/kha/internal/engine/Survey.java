@@ -39,6 +39,7 @@ final class Survey {
     private final Inventory inventory;
     private final List<Read<?>> identity;
     private final List<Read<?>> history;
+    private final OwnerCheck owners;
     private final Set<Graph.Node> refreshed = new HashSet<>();
 
     @Nullable
@@ -52,7 +53,9 @@ final class Survey {
             Inventory inventory,
             List<Read<?>> identity,
             List<Read<?>> history,
+            OwnerCheck owners,
             @Nullable ClusterApi api) {
+        this.owners = owners;
         this.cluster = cluster;
         this.connections = connections;
         this.facts = facts;
@@ -114,11 +117,13 @@ final class Survey {
 
     /** Reads hosts in parallel, then the API. The reads of a host are computed when its turn comes, to save memory with many hosts. */
     private void read(Set<Host> hosts, Function<Host, Collection<Read<?>>> wanted) throws InterruptedException {
+        owners.check(hosts);
         var left = hosts.stream().filter(h -> !h.equals(Fleet.API)).iterator();
         for (int i = 0; i < connections.parallelism(); i++) {
             readNext(left, wanted);
         }
         connections.tasks().drain();
+        owners.check(hosts);
         if (hosts.contains(Fleet.API)) {
             submit(Fleet.API, wanted.apply(Fleet.API), () -> {});
             connections.tasks().drain();
@@ -128,7 +133,7 @@ final class Survey {
     private void readNext(Iterator<Host> left, Function<Host, Collection<Read<?>>> wanted) {
         if (left.hasNext()) {
             var host = left.next();
-            submit(host, wanted.apply(host), () -> readNext(left, wanted));
+            submit(host, owners.reads(host, wanted.apply(host)), () -> readNext(left, wanted));
         }
     }
 
@@ -201,6 +206,7 @@ final class Survey {
         for (var master : cluster.masters()) {
             if (facts.find(master, ADMIN) instanceof FileState f
                     && f.secret() != null
+                    && owners.mayUseKeysOf(master)
                     && !f.secret().revealText().isBlank()) {
                 all.add(f.secret());
             }

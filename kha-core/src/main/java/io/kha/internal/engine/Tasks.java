@@ -98,7 +98,7 @@ final class Tasks {
     private void begin(Task task) {
         var begun = false;
         try {
-            executor.execute(task.work());
+            executor.execute(LogContext.around(task.work()));
             begun = true;
         } finally {
             if (!begun) { // the executor refuses: its exception goes to the caller

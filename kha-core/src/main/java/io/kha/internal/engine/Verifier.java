@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.Report;
 import io.kha.internal.document.StatusText;
 import io.kha.internal.model.CheckIds;
@@ -12,6 +13,7 @@ import io.kha.internal.model.Verdict;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -111,6 +113,11 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
 
     private Symptom silent(Host host, String silence) throws InterruptedException {
         var out = facts.leftOut(host);
+        if (out != null && out.severity() == Problem.Severity.ERROR) {
+            var check = StepId.HOST_IDENTITY.id();
+            return new Symptom(new Finding(Finding.Severity.ERROR, check, host.name(), out.what(), out.remedy()))
+                    .root(Rank.SILENT, out.what(), out.remedy());
+        }
         if (out != null) {
             return new Symptom(new Finding(Finding.Severity.WARNING, ANSWERS, host.name(), out.what(), out.remedy()));
         }

@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -27,6 +28,7 @@ import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
 import io.kha.internal.remedy.Remedy;
@@ -131,7 +133,13 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     /** The same into a file that exists, without checking it. */
     void copy(Host master, SnapshotName name, Path part) throws IOException, InterruptedException {
         var folder = new SnapshotFolder(name.path());
-        var first = read(master, List.of(folder.about(), History.FILE));
+        var asked = engine.read(cluster, List.of(master), any -> List.of(folder.about(), History.FILE, Ownership.CLAIM));
+        if (Ownership.hasOtherName(master, asked)) { // a restore's plan would refuse only after the keys were copied
+            throw new KhaException(
+                    ErrorCode.OTHER_CLUSTER,
+                    Ownership.refusal(master, asked).orElseThrow().toString());
+        }
+        var first = asked.seen(master);
         var text = first.text(folder.about().path());
         if (text.isEmpty()) {
             throw new IOException(master + " does not have " + name.path() + " any more; "

@@ -31,6 +31,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Reviewer.Review;
 import io.kha.internal.step.Reviewer.Topic;
+import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
@@ -266,6 +267,11 @@ public record ClusterJob(
         var missed = new HashSet<>(absent);
         leftAlone(fleet.cluster()).forEach(host -> missed.add(host.name()));
         return history().recording(fleet, changes, origin, missed);
+    }
+
+    @Override
+    public boolean judgesOwners() {
+        return !name.get(0).equals(APPLY) || history().has(StepId.HOST_CLAIM);
     }
 
     @Override

@@ -53,6 +53,7 @@ public record Credentials(Engine engine, Cluster cluster) {
         var part = new CertificatesPart();
         var fleet =
                 engine.read(cluster, cluster.hosts(), host -> part.reads(new Scope(host, cluster, Inventory.EMPTY)));
+        engine.requireOwnHosts();
         var status =
                 ClusterStatus.of(cluster, fleet.now(), all -> cluster.hosts().forEach(host -> {
                     try {

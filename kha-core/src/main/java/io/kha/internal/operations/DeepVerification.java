@@ -15,7 +15,6 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Kubeconfig;
@@ -79,9 +78,6 @@ public final class DeepVerification {
         if (masters.isEmpty()) {
             throw new KhaException("no master has an apiserver that is ready");
         }
-        if (masters.stream().anyMatch(master -> Ownership.refusal(master, fleet).isPresent())) {
-            throw new KhaException("a master belongs to another cluster");
-        }
         // No drain meets these pods, and whatever has their label is left over, not another run's.
         new HostLocks(target.engine().connections()).lock(fleet.answering(cluster.masters()));
         var opened = target.toApi(masters.get(0), 1);
@@ -102,7 +98,7 @@ public final class DeepVerification {
 
     private List<Read<?>> reads(Host node) {
         var reads = ProbePod.reads(node, cluster);
-        return cluster.masters().contains(node) ? Lists.concat(reads, Ownership.READS, List.of(ready(node))) : reads;
+        return cluster.masters().contains(node) ? Lists.with(reads, ready(node)) : reads;
     }
 
     private Read.Command ready(Host master) {

@@ -33,12 +33,6 @@ public final class Histories {
     public static History of(Engine engine, Cluster cluster) throws InterruptedException {
         var fleet = read(engine, cluster);
         Ownership.requireOneCluster(fleet);
-        var foreign = cluster.masters().stream()
-                .flatMap(master -> Ownership.refusal(master, fleet).stream())
-                .findFirst();
-        if (foreign.isPresent() && History.keepers(fleet).isEmpty()) {
-            throw new KhaException("no master has a history of " + cluster.name() + ": " + foreign.get());
-        }
         return History.of(fleet);
     }
 

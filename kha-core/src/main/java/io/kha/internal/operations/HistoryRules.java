@@ -55,7 +55,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 || recipe.placements().stream().anyMatch(it -> it.step() instanceof RotationAllowed);
     }
 
-    private boolean has(StepId id) {
+    boolean has(StepId id) {
         return recipe.placements().stream().anyMatch(it -> it.step().id().equals(id.id()));
     }
 

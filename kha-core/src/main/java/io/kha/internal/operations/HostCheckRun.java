@@ -77,6 +77,7 @@ public final class HostCheckRun {
                         List.<Read<?>>of(Roles.KUBELET, HostFiles.READ, SudoRecording.READ),
                         own.apply(host).stream().map(Probe::mtu).toList(),
                         members.contains(host) ? List.of(Probe.disk(folder)) : List.<Read<?>>of()));
+        engine.requireOwnHosts();
         for (var host : cluster.hosts()) {
             if (cluster.outForRepair().contains(host)) {
                 untried.add(host);

@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
+import io.kha.internal.model.SameCluster;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreFinished;
@@ -38,6 +39,7 @@ public final class Restores implements AutoCloseable {
     private final Transport transport;
     private @Nullable TemporaryFolder folder;
     private Optional<Restore> last = Optional.empty();
+    private @Nullable Cluster readFor;
 
     public Restores(Engine engine, Transport transport) {
         this.engine = engine;
@@ -101,6 +103,7 @@ public final class Restores implements AutoCloseable {
             var members = members(cluster);
             var restore = Restore.of(read.contents(), snapshot, read.bytes(), members);
             last = Optional.of(restore);
+            readFor = cluster;
             return plan(restore, members, apply);
         } catch (IOException e) {
             throw new KhaException(
@@ -127,7 +130,7 @@ public final class Restores implements AutoCloseable {
 
     /** The restore that a plan names. */
     Restore named(List<String> arguments, Cluster cluster) {
-        return Restore.named(arguments, last)
+        return Restore.named(arguments, readFor != null && SameCluster.is(readFor, cluster) ? last : Optional.empty())
                 .orElseThrow(
                         () -> new KhaException("the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(cluster)));
     }

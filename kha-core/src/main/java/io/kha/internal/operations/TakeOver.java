@@ -1,6 +1,7 @@
 package io.kha.internal.operations;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostLocks;
@@ -17,9 +18,9 @@ public final class TakeOver {
     /**
      * Takes over the cluster's hosts, and those leaving hosts that answer and still belong to it. Refuses hosts of other clusters.
      *
-     * @return the hosts where this failed, with the reasons
+     * @return the hosts that were taken over
      */
-    public static List<String> of(Engine engine, Cluster cluster) throws InterruptedException {
+    public static List<Host> of(Engine engine, Cluster cluster) throws InterruptedException {
         var fleet = engine.read(cluster, Where.withLeaving(cluster), host -> Ownership.READS);
         var others = cluster.hosts().stream()
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())
@@ -34,14 +35,11 @@ public final class TakeOver {
                 .filter(host -> !cluster.outForRepair().contains(host))
                 .filter(host -> !cluster.leaving().contains(host) || Ownership.isOurs(host, fleet))
                 .toList();
-        return new HostLocks(engine.connections()).takeOver(hosts);
-    }
-
-    /** Throws if {@link #of} has failed on any host. */
-    public static void requireNone(List<String> failed, Cluster cluster) {
+        var failed = new HostLocks(engine.connections()).takeOver(hosts);
         if (!failed.isEmpty()) {
             throw new KhaException("some hosts were not taken over: " + String.join("; ", failed)
                     + ": make them reachable, then " + Remedy.TAKE_OVER_AGAIN.in(cluster));
         }
+        return hosts;
     }
 }

@@ -122,13 +122,17 @@ public final class Screen implements Consumer<Event> {
     }
 
     /** Draws while a plan is applied. */
-    public Outcome during(Plan plan, Supplier<Outcome> run) {
+    public Outcome during(Plan plan, Run run) throws InterruptedException {
         begin(plan);
         try {
             return run.get();
         } finally {
             end();
         }
+    }
+
+    public interface Run {
+        Outcome get() throws InterruptedException;
     }
 
     /** Starts to draw, unless another screen does. */

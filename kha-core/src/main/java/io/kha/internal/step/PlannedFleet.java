@@ -1,6 +1,9 @@
 package io.kha.internal.step;
 
+import io.kha.Host;
+import io.kha.Problem;
 import io.kha.step.Fleet;
+import java.util.Optional;
 
 /** A fleet that shows the changes of a plan's earlier steps as if they were made. */
 public interface PlannedFleet extends Fleet {
@@ -15,6 +18,9 @@ public interface PlannedFleet extends Fleet {
 
     /** Whether the plan leaves a step to a later plan. Of one that only waits with another, a plan knows this after its turn. */
     boolean postpones(String step);
+
+    /** The error about a host that is left out because another cluster has it. */
+    Optional<Problem> foreign(Host host);
 
     static boolean postpones(Fleet fleet, String step) {
         return fleet instanceof PlannedFleet planned && planned.postpones(step);

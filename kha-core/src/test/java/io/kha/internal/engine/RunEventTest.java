@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Events that a listener of {@link Kha} receives have their time, cluster and run. */
@@ -72,21 +73,27 @@ class RunEventTest {
             bench.fleet.host("m1").delete("/opt/a");
             kha.apply(kha.plan(bench.cluster), events::add).orThrow();
         }
+        assertEquals(
+                List.of("1 plan started", "1 plan done in 0 ms", "2 apply started", "2 apply done in 5000 ms"),
+                Stream.of(0, 1, 2, 8)
+                        .map(i -> told.get(i).toString().replace("prod 707070707070707-", ""))
+                        .toList());
+        told.removeIf(it -> it.event() instanceof Event.CallStarted || it.event() instanceof Event.CallEnded);
         assertEquals(events, told.stream().map(RunEvent::event).toList());
         var first = told.subList(0, told.size() / 2);
         var begin = first.get(0).time();
         assertEquals(
                 List.of(
-                        "prod 707070707070707-1 m1: a/step: run work",
-                        "prod 707070707070707-1 m1: a/step: run work done in 5000 ms",
-                        "prod 707070707070707-1 m1: a/step: write /opt/a 0644",
-                        "prod 707070707070707-1 m1: a/step: write /opt/a 0644 done in 0 ms",
-                        "prod 707070707070707-1 m1: a/step: done (1 of 1)"),
+                        "prod 707070707070707-2 m1: a/step: run work",
+                        "prod 707070707070707-2 m1: a/step: run work done in 5000 ms",
+                        "prod 707070707070707-2 m1: a/step: write /opt/a 0644",
+                        "prod 707070707070707-2 m1: a/step: write /opt/a 0644 done in 0 ms",
+                        "prod 707070707070707-2 m1: a/step: done (1 of 1)"),
                 first.stream().map(RunEvent::toString).toList());
         assertEquals(
                 List.of(begin, begin.plus(WORK), begin.plus(WORK), begin.plus(WORK), begin.plus(WORK)),
                 first.stream().map(RunEvent::time).toList());
         assertEquals(WORK, first.get(4).took());
-        assertEquals("707070707070707-2", told.get(told.size() - 1).run());
+        assertEquals("707070707070707-4", told.get(told.size() - 1).run());
     }
 }

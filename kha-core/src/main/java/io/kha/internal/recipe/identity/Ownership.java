@@ -63,6 +63,11 @@ public final class Ownership {
                 && fleet.seen(host).text(CLAIM.path()).equals(fleet.cluster().name() + "\n");
     }
 
+    /** Whether a cluster of another name is known to have claimed a host. */
+    public static boolean hasOtherName(Host host, Fleet fleet) {
+        return Known.orElse(() -> !fleet.seen(host).text(CLAIM.path()).isBlank() && !hasName(host, fleet), false);
+    }
+
     /** Whether a host answers and belongs to the cluster. A host that was reset may belong to another by now. */
     public static boolean isOurs(Host host, Fleet fleet) {
         return hasName(host, fleet) && new Ownership(fleet).foreign(host).isEmpty();
@@ -261,6 +266,9 @@ public final class Ownership {
 
     /** Why a host must not be worked on: another cluster has it, of whatever name. */
     public static Optional<Problem> refusal(Host host, Fleet fleet) {
+        if (fleet instanceof PlannedFleet read && read.foreign(host).isPresent()) {
+            return read.foreign(host);
+        }
         return Known.orEmpty(() -> {
             var name = fleet.answers(host) ? fleet.seen(host).text(CLAIM.path()).strip() : "";
             var ownership = new Ownership(fleet);

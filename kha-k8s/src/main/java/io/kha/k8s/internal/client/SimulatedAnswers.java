@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.client;
 
+import io.kha.Cluster;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.TransportException;
@@ -13,7 +14,7 @@ import okhttp3.ResponseBody;
 import okio.Buffer;
 
 /** Answers the requests of a client from a simulated cluster. Sends nothing. */
-public record SimulatedAnswers(SimulatedFleet fleet) implements Interceptor {
+public record SimulatedAnswers(SimulatedFleet fleet, Cluster cluster) implements Interceptor {
     @Override
     public Response intercept(Chain chain) throws IOException {
         var request = chain.request();
@@ -27,6 +28,7 @@ public record SimulatedAnswers(SimulatedFleet fleet) implements Interceptor {
         ApiAnswer answer;
         try {
             answer = fleet.ask(
+                    cluster,
                     request.method(),
                     url.encodedPath() + (query == null ? "" : "?" + query),
                     body == null ? "" : Objects.toString(body.contentType(), ""),

@@ -1,0 +1,83 @@
+package io.kha.internal.operations;
+
+import io.kha.ErrorCode;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Problem;
+import io.kha.internal.engine.Owners;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Judges each host once in a call. It goes only by what is certain, because status and diagnose are needed most when masters are lost. */
+public final class HostOwners implements Owners {
+    private final Set<Host> judged = new HashSet<>(Set.of(Fleet.API));
+    private final Map<Host, Problem> foreign = new LinkedHashMap<>();
+    private Optional<ClusterIdentity> ours = Optional.empty();
+
+    @Override
+    public List<Read<?>> reads(Host host) {
+        return judged.contains(host) ? List.of() : Ownership.READS;
+    }
+
+    @Override
+    public void judge(Collection<Host> hosts, Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        if (ours.isEmpty()) {
+            Known.orEmpty(ownership::mixedMasters).ifPresent(why -> refuse(why.what() + ": " + why.remedy()));
+            ours = Known.orEmpty(() -> ownership.masters().stream().findFirst().map(ownership::of));
+        }
+        for (var host : hosts) {
+            if (fleet.answers(host) && judged.add(host)) {
+                refusal(host, ownership, fleet).ifPresent(why -> foreign.put(host, why));
+            }
+        }
+        for (var master : fleet.cluster().masters()) {
+            if (ours.isEmpty() && foreign.containsKey(master)) {
+                refuse(String.valueOf(foreign.get(master)));
+            }
+        }
+    }
+
+    private Optional<Problem> refusal(Host host, Ownership ownership, Fleet fleet) {
+        boolean other = hasOtherName(host, fleet)
+                || Known.orElse(
+                        () -> (Ownership.hasName(host, fleet)
+                                        ? ownership.isInUse(host)
+                                        : fleet.seen(host).get(Roles.KUBELET).exists())
+                                && ours.filter(ownership.of(host)::differsFrom).isPresent(),
+                        false);
+        if (!other) {
+            return Optional.empty();
+        }
+        return Ownership.refusal(host, fleet)
+                .or(() -> Optional.of(Problem.error(
+                        host.name(),
+                        "the host belongs to another cluster than the masters",
+                        "take the host out of the definition")));
+    }
+
+    private static void refuse(String why) {
+        throw new KhaException(ErrorCode.OTHER_CLUSTER, why);
+    }
+
+    @Override
+    public Map<Host, Problem> foreign() {
+        return foreign;
+    }
+
+    @Override
+    public boolean hasOtherName(Host host, Fleet fleet) {
+        return Ownership.hasOtherName(host, fleet);
+    }
+}
