@@ -62,7 +62,8 @@ public final class Cluster implements JsonDocument {
      * @throws InvalidClusterException if the new definition has errors; the exception lists all of them
      */
     public Cluster with(Consumer<? super Builder> say) {
-        return Given.changed(new Builder(draft), say).build(wording);
+        var changed = Given.changed(new Builder(draft), say).build(wording);
+        return new Cluster(changed.draft, changed.warnings, Map.of(), wording, sources.afterChange());
     }
 
     /** The name of the cluster. */

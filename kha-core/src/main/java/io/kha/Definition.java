@@ -1,10 +1,11 @@
 package io.kha;
 
-import io.kha.internal.checks.Validation;
 import io.kha.internal.definition.DefinitionText;
+import io.kha.internal.definition.Located;
 import io.kha.internal.definition.Schema;
+import io.kha.internal.model.Draft;
+import io.kha.internal.util.Diagnostics;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +21,8 @@ public final class Definition {
 
     /**
      * Reads a cluster from a file. Relative paths in the definition begin at the folder of the file.
+     *
+     * <p><b>Only for trusted definitions:</b> one can read any file or variable, and send it anywhere. See {@link DefinitionReader}.
      *
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them with line and column
      * @throws KhaException if the file cannot be read
@@ -38,6 +41,8 @@ public final class Definition {
     /**
      * Reads a cluster from a file that refers to secrets of the caller.
      *
+     * <p><b>Only for trusted definitions:</b> one can read any file or variable, and send it anywhere. See {@link DefinitionReader}.
+     *
      * @param secrets returns the secret with a name, or null if there is none
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them with line and column
      * @throws KhaException if the file cannot be read
@@ -51,18 +56,18 @@ public final class Definition {
     /**
      * Reads a cluster from a text. Relative paths in the definition begin at the working directory.
      *
+     * <p><b>Only for trusted definitions:</b> one can read any file or variable, and send it anywhere. See {@link DefinitionReader}.
+     *
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them with line and column
      */
     public static Cluster parse(String text) {
-        return parse(text, Wording.JAVA);
-    }
-
-    static Cluster parse(String text, Wording wording) {
-        return cluster(DefinitionText.parse(text, Optional.empty(), wording), wording);
+        return cluster(DefinitionText.parse(text, Optional.empty(), Wording.JAVA), Wording.JAVA);
     }
 
     /**
      * Reads a cluster from a text that refers to secrets of the caller.
+     *
+     * <p><b>Only for trusted definitions:</b> one can read any file or variable, and send it anywhere. See {@link DefinitionReader}.
      *
      * @param secrets returns the secret with a name, or null if there is none
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them with line and column
@@ -74,10 +79,10 @@ public final class Definition {
     /**
      * Returns a cluster as YAML, without the settings that have their default.
      *
-     * @throws KhaException if the cluster has private keys or passwords; use {@link #toYaml(Cluster, Function)}
+     * @throws KhaException if the cluster has private keys or passwords that no definition has named; use {@link #toYaml(Cluster, Function)}
      */
     public static String toYaml(Cluster cluster) {
-        return toYaml(cluster, setting -> Map.of());
+        return DefinitionText.yaml(cluster.draft, cluster.sources);
     }
 
     /**
@@ -93,10 +98,10 @@ public final class Definition {
     /**
      * Returns a cluster as JSON, without the settings that have their default.
      *
-     * @throws KhaException if the cluster has private keys or passwords; use {@link #toJson(Cluster, Function)}
+     * @throws KhaException if the cluster has private keys or passwords that no definition has named; use {@link #toJson(Cluster, Function)}
      */
     public static String toJson(Cluster cluster) {
-        return toJson(cluster, setting -> Map.of());
+        return DefinitionText.json(cluster.draft, cluster.sources);
     }
 
     /**
@@ -119,9 +124,19 @@ public final class Definition {
     }
 
     static Cluster cluster(DefinitionText definition, Wording wording) {
-        var draft = definition.builder().draft();
-        var problems = definition.problems(Validation.ofDocument(draft, Instant.now(), wording));
-        InvalidClusterException.throwIfInvalid(definition.name(), problems);
+        var draft = draft(definition);
+        var found = definition.problems(draft);
+        var errors = Diagnostics.errors(found.stream().map(Located::diagnostic).toList());
+        var problems = found.stream().map(Located::problem).toList();
+        if (!errors.isEmpty()) {
+            var shown = problems.stream().filter(it -> it.severity() == Problem.Severity.ERROR);
+            throw new InvalidClusterException(errors, shown.toList(), definition.name());
+        }
         return new Cluster(draft, problems, Map.of(), wording, definition.sources());
+    }
+
+    static Draft draft(DefinitionText definition) {
+        ManifestUrls.give(definition.builder().values, definition::manifest);
+        return definition.builder().draft();
     }
 }

@@ -17,6 +17,8 @@ import java.util.function.Function;
  * key, add-ons and pools by name; null removes a key, and all else is replaced. A file can also be what {@code terraform output -json}
  * prints, of which only the output {@code kha} counts. Relative paths begin at the folder of their own file.
  *
+ * <p><b>The files are trusted like code.</b> Read those of others with a {@link DefinitionReader}.
+ *
  * <p>Immutable: each call reads the files anew. It throws an {@link InvalidClusterException} with all errors and their files and lines,
  * or a {@link KhaException} if a file cannot be read.
  */
@@ -98,10 +100,6 @@ public final class DefinitionFiles {
     }
 
     private Cluster read(Purpose purpose) {
-        var definition = DefinitionText.read(files, secrets, wording, purpose);
-        if (purpose == Purpose.VALIDATE) {
-            ManifestUrls.skip(definition.builder().values);
-        }
-        return Definition.cluster(definition, wording);
+        return Definition.cluster(DefinitionText.read(files, secrets, wording, purpose), wording);
     }
 }

@@ -91,7 +91,8 @@ public final class Diagnostic implements JsonDocument {
     /** Returns the code, where, what and remedy in one line. */
     @Override
     public String toString() {
-        return Stream.of(code.id(), where(), what(), remedy())
+        var at = position.line > 0 ? source().map(it -> it + ":").orElse("") + position.line + ":" + position.column : "";
+        return Stream.of(at, code.id(), where(), what(), remedy())
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(": "));
     }

@@ -8,18 +8,24 @@ import java.util.stream.Collectors;
 public final class InvalidClusterException extends KhaException {
     private static final long serialVersionUID = 1L;
 
+    private final transient List<Problem> problems;
+
     /** Creates an exception for the cluster of this name, which is shown as given. */
     public InvalidClusterException(String cluster, List<Problem> problems) {
         this(Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems), "cluster \"" + cluster + "\"");
     }
 
     InvalidClusterException(List<Diagnostic> errors, String what) {
+        this(errors, Diagnostics.problems(errors), what);
+    }
+
+    /** The problems of a document have their positions in words. */
+    InvalidClusterException(List<Diagnostic> errors, List<Problem> problems, String what) {
         super(
                 errors,
-                errors.stream()
-                        .map(it -> "\n  - " + it.problem())
-                        .collect(Collectors.joining("", what + " is not valid:", "")),
+                problems.stream().map(it -> "\n  - " + it).collect(Collectors.joining("", what + " is not valid:", "")),
                 null);
+        this.problems = problems;
     }
 
     /** Throws an exception with the errors among some problems, if there are any. */
@@ -32,6 +38,6 @@ public final class InvalidClusterException extends KhaException {
 
     /** Returns the errors, in the order of the cluster's settings, or of the document's lines. */
     public List<Problem> problems() {
-        return Diagnostics.problems(diagnostics());
+        return problems;
     }
 }

@@ -251,8 +251,8 @@ public final class Kha implements AutoCloseable {
      * Reads the definition of a cluster that kubeadm made; {@link Cluster#warnings()} names what the definition lacks. Changes nothing:
      * only the apply of its first plan does.
      *
-     * <p>A cluster with a {@linkplain #history(Host) history} gives the definition of its newest revision, with relative paths from the
-     * working directory. If that needs secrets, or files that this machine lacks, it is read from the hosts, and a warning says so.
+     * <p>A cluster with a {@linkplain #history(Host) history} gives the definition of its newest revision. If that names files, secrets,
+     * URLs or mirrors for this machine, it is {@linkplain DefinitionReader not trusted}: the hosts are read, and a warning says so.
      *
      * @param master any master of the cluster
      * @throws KhaException if the cluster cannot be adopted; the message lists the reasons

@@ -9,6 +9,7 @@ import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
 import java.net.URI;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Has a definition's manifests from URLs come from its bundle, or else through its proxy, before anything asks for them. */
@@ -19,7 +20,7 @@ final class ManifestUrls {
         var downloads = Optional.ofNullable(values.downloads);
         downloads
                 .flatMap(Downloads::bundle)
-                .ifPresent(file -> change(values, manifest -> manifest.from(url -> BundleSource.manifest(file, url))));
+                .ifPresent(file -> give(values, url -> BundleSource.manifest(file, url)));
         downloads
                 .flatMap(Downloads::proxy)
                 .ifPresent(proxy -> change(values, manifest -> manifest.by(url -> download(url, proxy))));
@@ -27,10 +28,11 @@ final class ManifestUrls {
 
     /** Gives each of them a text without objects, so that nothing is downloaded. */
     static void skip(MutableDraft values) {
-        change(
-                values,
-                manifest -> manifest.from(
-                        url -> Optional.of(new GivenManifest(url.toString(), "{kind: List, items: []}\n", ""))));
+        give(values, url -> Optional.of(GivenManifest.skipped(url)));
+    }
+
+    static void give(MutableDraft values, Function<URI, Optional<GivenManifest>> texts) {
+        change(values, manifest -> manifest.from(texts));
     }
 
     private static void change(MutableDraft values, UnaryOperator<LateManifest> change) {

@@ -51,7 +51,10 @@ public final class Manifests extends Addon {
         return new Manifests(name, LateManifest.of(GivenManifest.readAll(fileOrFolder)));
     }
 
-    /** The same with a manifest from an http or https URL, which this machine downloads once, when a cluster with it is built. */
+    /**
+     * The same with a manifest from an http or https URL, which this machine downloads once, when a cluster with it is built. A {@code
+     * file:} or {@code jar:} URI, as of a resource on the class path, is read now.
+     */
     public static Manifests of(String name, URI manifest) {
         return new Manifests(name, LateManifest.at(manifest));
     }

@@ -95,12 +95,14 @@ record ContentCodec<T>(
             if (KINDS.containsKey(kind)) {
                 return Scalars.FLAG
                         .read(name, kind + ": ...", context)
+                        .filter(text -> kind.equals("file") || context.offers(kind, name))
                         .flatMap(text -> mayLack(value, context) && isMissing(kind, text, name, context)
                                 ? Optional.of(standIn(value, name, context))
                                 : bytes(kind, text, name, context))
                         .filter(bytes -> isSound(bytes, name, context))
                         .filter(bytes -> isFilled(bytes, kind, name, context))
-                        .map(decoder);
+                        .map(decoder)
+                        .map(content -> remembered(content, value, kind, name, context));
             }
         }
         context.error(
@@ -108,6 +110,15 @@ record ContentCodec<T>(
                 "the source of the content is missing",
                 "write {file: PATH}, or {env: NAME} for an environment variable");
         return Optional.empty();
+    }
+
+    /** A file is remembered by its absolute path, because the written definition may go to any folder. */
+    private T remembered(T content, Value setting, String kind, Value source, ReadContext context) {
+        var name = kind.equals("file")
+                ? Scalars.PATH.read(source, "", context).map(file -> file.toAbsolutePath().toString())
+                : Scalars.FLAG.read(source, "", context);
+        name.ifPresent(it -> context.sources.origins().add(new Sources.Origin(setting.where(), content, Map.of(kind, it))));
+        return content;
     }
 
     private static boolean mayLack(Value setting, ReadContext context) {
@@ -124,7 +135,7 @@ record ContentCodec<T>(
                                 .read(source, "file: ca.key", context)
                                 .filter(file -> !Files.isReadable(file))
                                 .isPresent();
-            case "env" -> Environment.get(name).orElse("").isBlank();
+            case "env" -> context.variable(name).orElse("").isBlank();
             default -> context.secrets().map(all -> all.apply(name)).isEmpty();
         };
     }
@@ -202,7 +213,7 @@ record ContentCodec<T>(
                 });
             }
             case "env" -> {
-                var text = Environment.get(name);
+                var text = context.variable(name);
                 if (text.isEmpty()) {
                     context.error(
                             value,
@@ -244,7 +255,7 @@ record ContentCodec<T>(
         if (!secret) {
             return encoder.apply(value);
         }
-        var reference = references.of(where);
+        var reference = references.of(where, value);
         if (reference == null || reference.size() != 1 || !KINDS.keySet().containsAll(reference.keySet())) {
             throw new KhaException(
                     where + " is a secret, which cannot be written into a definition. Name the file, the environment"

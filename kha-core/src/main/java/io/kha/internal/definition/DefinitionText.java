@@ -7,9 +7,14 @@ import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.SshLogin;
 import io.kha.Wording;
+import io.kha.internal.checks.Validation;
 import io.kha.internal.model.Draft;
+import io.kha.internal.userfiles.AllowedFolder;
+import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.SecretRule;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +39,7 @@ public final class DefinitionText {
      */
     public static DefinitionText read(
             List<Path> files, Optional<Function<String, Secret>> secrets, Wording wording, Purpose purpose) {
-        var context = new ReadContext(secrets, wording, purpose);
+        var context = new ReadContext(secrets, wording, purpose, null);
         var layers = new Layers(context);
         files.forEach(layers::add);
         return of(layers, context);
@@ -42,9 +47,34 @@ public final class DefinitionText {
 
     /** The same for a text. */
     public static DefinitionText parse(String text, Optional<Function<String, Secret>> secrets, Wording wording) {
-        var context = new ReadContext(secrets, wording, Purpose.CHANGE);
+        var context = new ReadContext(secrets, wording, Purpose.CHANGE, null);
         var layers = new Layers(context);
         layers.add(Layer.TEXT, Objects.requireNonNull(text, "text"));
+        return of(layers, context);
+    }
+
+    /** A text with its name, or else the path of a file. */
+    public record Part(String name, Optional<String> text) {}
+
+    /** The same for a definition that is not trusted. */
+    public static DefinitionText confined(
+            List<Part> parts,
+            Confinement confinement,
+            Optional<Function<String, Secret>> secrets,
+            Wording wording,
+            Purpose purpose) {
+        var context = new ReadContext(secrets, wording, purpose, confinement);
+        var layers = new Layers(context);
+        var folder = confinement.folder.map(AllowedFolder::path).orElse(Path.of(""));
+        for (var part : parts) {
+            var layer = new Layer(folder.resolve(Layer.TEXT.file()), part.name());
+            if (part.text().isPresent()) {
+                layers.add(layer, part.text().get());
+                context.top = layer;
+            } else {
+                layers.addIfAllowed(Path.of(part.name()));
+            }
+        }
         return of(layers, context);
     }
 
@@ -72,8 +102,17 @@ public final class DefinitionText {
     }
 
     /** Returns the problems of the text and those that the model's checks found, with their lines, in the order of the text. */
-    public List<Problem> problems(List<Problem> model) {
+    public List<Located> problems(Draft draft) {
+        var model = context.isStopped() ? List.<Problem>of() : Validation.ofDocument(draft, Instant.now(), context.wording);
+        if (context.all(model).stream().noneMatch(it -> it.problem().severity() == Problem.Severity.ERROR)) {
+            context.checkAddresses(draft);
+        }
         return context.all(model);
+    }
+
+    /** Returns what stands in for the download of a URL. */
+    public Optional<GivenManifest> manifest(URI url) {
+        return Optional.ofNullable(context.manifests.get(url));
     }
 
     /** Returns a cluster as YAML. */
@@ -106,6 +145,11 @@ public final class DefinitionText {
         @Override
         public Map<String, String> of(String where) {
             return references.of(where);
+        }
+
+        @Override
+        public Map<String, String> of(String where, Object secret) {
+            return references.of(where, secret);
         }
 
         @Override

@@ -35,6 +35,9 @@ record Key<R, W, T>(
             }
             return target;
         }
+        if (!context.admits(value)) {
+            return target;
+        }
         if (required && value.isEmpty() && codec instanceof Scalars.Scalar<?>) { // before the advice to remove the key
             context.error(value, "the value is missing", "write one, for example " + this);
         }

@@ -4,9 +4,13 @@ import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 
 /** One document of a definition. Its relative paths begin beside its file. */
-record Layer(Path file) {
+record Layer(Path file, String name) {
     /** A text without a file, whose paths begin at the working directory. */
     static final Layer TEXT = new Layer(Path.of("the definition"));
+
+    Layer(Path file) {
+        this(file, file.toString());
+    }
 
     Path resolve(String path) {
         return path.startsWith("~/") ? Environment.expanded(Path.of(path)) : file.resolveSibling(path);
@@ -18,6 +22,6 @@ record Layer(Path file) {
 
     @Override
     public String toString() {
-        return Shown.visible(file.toString());
+        return Shown.visible(name);
     }
 }

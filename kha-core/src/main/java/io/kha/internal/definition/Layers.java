@@ -75,14 +75,23 @@ final class Layers {
         }
     }
 
+    /** The caller names this file, but a stranger may have made it a link. */
+    void addIfAllowed(Path file) {
+        var named = new Value.Scalar("", new Position(1, 1, new Layer(file), null), file.toString(), false);
+        add(named, "", context.allowed(named, file));
+    }
+
     private void extend(Value base) {
-        var file = Scalars.PATH.read(base, "extends: base.yaml", context);
+        add(base, EXTENDS, Scalars.PATH.read(base, "extends: base.yaml", context));
+    }
+
+    private void add(Value named, String key, Optional<Path> file) {
         whole &= file.isPresent();
         try {
             file.ifPresent(this::add);
         } catch (KhaException e) {
             whole = false;
-            context.error(base.position(), EXTENDS, String.valueOf(e.getMessage()), "correct the path or that file");
+            context.error(named.position(), key, String.valueOf(e.getMessage()), "correct the path or that file");
         }
     }
 

@@ -87,7 +87,7 @@ record ManifestCodec<T>(
         }
         if (value instanceof Value.Scalar scalar && isUrl(value)) {
             try {
-                return Optional.of(ofUrl.apply(new URI(scalar.text())));
+                return context.url(value, new URI(scalar.text())).map(ofUrl);
             } catch (URISyntaxException e) {
                 context.error(
                         value,

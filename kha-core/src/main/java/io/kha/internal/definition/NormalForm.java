@@ -16,7 +16,6 @@ import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
-import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -48,8 +47,6 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     static final String HIDDEN = " (hidden)";
 
     private static final String JOB = "maintenance.job.";
-    private static final VarHandle SOURCES = Draft.field("sources", Sources.class);
-
     /** The form of a cluster whose charts are in this inventory, without their hidden values. */
     public static NormalForm of(Cluster cluster, Inventory inventory) {
         return withValues(cluster, inventory).keeping(text -> false);
@@ -57,7 +54,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
 
     /** The same with all inline values that do not look secret. Store only what {@link #keeping} leaves of it. */
     public static NormalForm withValues(Cluster cluster, Inventory inventory) {
-        var sources = (Sources) SOURCES.get(cluster);
+        var sources = Sources.in(cluster);
         var writer = new Writer(sources, contents(cluster, inventory, sources, false), new TreeMap<>(), true);
         return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs);
     }

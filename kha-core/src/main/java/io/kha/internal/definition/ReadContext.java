@@ -1,10 +1,17 @@
 package io.kha.internal.definition;
 
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.SshLogin;
 import io.kha.Wording;
+import io.kha.internal.model.Draft;
+import io.kha.internal.releases.Architecture;
+import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.Shown;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,16 +25,24 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Collects the problems and the positions of settings while a document is read, and resolves its paths and secrets. */
+/** Collects the problems and the positions of settings while a document is read, and is the only way of codecs to paths, variables, secrets and URLs. */
 final class ReadContext {
     private static final Position START = new Position(1, 1);
+    private static final String OTHER_SOURCE = "remove the key, or use a source that is allowed here";
 
-    private record Found(Position position, Problem problem) {}
+    private record Found(Position position, Problem problem, ErrorCode code) {
+        Found(Position position, Problem problem) {
+            this(position, problem, ErrorCode.INVALID_DEFINITION);
+        }
+    }
 
     final Map<String, SshLogin> logins = new HashMap<>(); // of single hosts
     final Wording wording;
-    final Sources sources = new Sources(new HashMap<>(), new HashMap<>());
+    final Sources sources;
+    final Map<URI, GivenManifest> manifests = new HashMap<>(); // that are not to be downloaded
     final Purpose purpose;
 
     /** The document from whose folder the history names the paths of all. */
@@ -36,18 +51,23 @@ final class ReadContext {
     private Layer current = Layer.TEXT;
     private final List<Layer> layers = new ArrayList<>();
     private final Optional<Function<String, Secret>> secrets;
+    private final @Nullable Confinement confinement;
     private final List<Found> found = new ArrayList<>();
     private final Map<String, Position> positions = new HashMap<>();
     private final Map<String, String> redirects = new HashMap<>();
     private final Set<String> invalid = new HashSet<>();
+    private final Set<List<?>> refusals = new HashSet<>(); // some values are read twice
     private boolean stopped;
 
     /**
      * Creates a context without problems.
      *
      * @param secrets the caller's secrets by name; empty if the caller has none
+     * @param confinement null for a trusted definition
      */
-    ReadContext(Optional<Function<String, Secret>> secrets, Wording wording, Purpose purpose) {
+    ReadContext(Optional<Function<String, Secret>> secrets, Wording wording, Purpose purpose, @Nullable Confinement confinement) {
+        this.confinement = confinement;
+        this.sources = new Sources(new HashMap<>(), new HashMap<>(), new ArrayList<>(), confinement != null);
         this.wording = wording;
         this.purpose = purpose;
         this.secrets = secrets;
@@ -65,12 +85,95 @@ final class ReadContext {
     }
 
     String name() {
-        return layers.size() > 1 ? "the definition" : Shown.plain(current.file().toString());
+        return layers.size() > 1 ? "the definition" : Shown.plain(current.name());
     }
 
-    Path path(Value value, String text) {
+    /** Whether a key's value is to be read. */
+    boolean admits(Value value) {
+        return confinement == null || confinement.admits(value, this);
+    }
+
+    /** Whether {@code env} or {@code secret} may be used. Refuses the value if not. */
+    boolean offers(String kind, Value value) {
+        boolean env = kind.equals("env");
+        if (confinement == null || (env ? confinement.variables.isPresent() : secrets.isPresent())) {
+            return true;
+        }
+        refuse(value, "this definition may not use " + (env ? "environment variables" : "secrets"), OTHER_SOURCE);
+        return false;
+    }
+
+    Optional<String> variable(String name) {
+        return confinement == null ? Environment.get(name) : confinement.variables.map(all -> all.apply(name));
+    }
+
+    /** Returns a manifest's URL, unless it is refused. */
+    Optional<URI> url(Value value, URI url) {
+        if (purpose == Purpose.VALIDATE && (confinement == null || confinement.manifests.isPresent())) {
+            manifests.put(url, GivenManifest.skipped(url));
+        } else if (confinement != null) {
+            var text = confinement.manifests.map(all -> all.apply(url));
+            if (text.isEmpty()) {
+                refuse(value, "this definition may not use this URL", "write the manifest's text here");
+                return Optional.empty();
+            }
+            manifests.put(url, GivenManifest.of(url.toString(), text.get().getBytes(StandardCharsets.UTF_8), ""));
+        }
+        return Optional.of(url);
+    }
+
+    /** Returns the path to open for a file, unless it is refused. */
+    Optional<Path> allowed(Value value, Path file) {
+        if (confinement == null) {
+            return Optional.of(file);
+        }
+        var path = file.toAbsolutePath().normalize();
+        var folder = confinement.folder;
+        var meant = Stream.concat(Stream.of(path), Stream.of(Architecture.values()).map(each -> each.in(path)));
+        if (folder.isEmpty()) {
+            refuse(value, "this definition may not use files of the machine that runs kha", OTHER_SOURCE);
+        } else if (meant.distinct().allMatch(folder.get()::contains)) {
+            return Optional.of(path);
+        } else {
+            refuse(
+                    value,
+                    ValueNames.what(value) + " leads to more than the regular files of the allowed folder",
+                    "put the files themselves into that folder, without links, and apart from .git");
+        }
+        return Optional.empty();
+    }
+
+    /** Refuses the addresses of a valid definition that the caller does not allow. */
+    void checkAddresses(Draft draft) {
+        if (confinement != null) {
+            var allowed = confinement.addresses;
+            NamedAddresses.of(draft).forEach((address, key) -> {
+                if (!allowed.test(address)) {
+                    refuse(
+                            new Value.Scalar(key, nearest(key), address, true),
+                            "this definition may not use the address " + Shown.plain(address),
+                            "correct the address, or have it allowed");
+                }
+            });
+        }
+    }
+
+    /** Reports what the caller does not allow. The model is not checked then: it would look at a default in place of a refused path. */
+    void refuse(Value value, String what, String remedy) {
+        var problem = Problem.error(Shown.plain(value.where()), what, remedy);
+        if (refusals.add(List.of(value.position(), problem))) {
+            found.add(new Found(located(value.position()), problem, ErrorCode.NOT_ALLOWED));
+        }
+        markInvalid(value.where());
+        stop();
+    }
+
+    Optional<Path> path(Value value, String text) {
         var layer = Objects.requireNonNullElse(value.position().layer(), current);
-        var path = layer.resolve(text);
+        return allowed(value, layer.resolve(text)).map(path -> noted(value, text, layer, path));
+    }
+
+    private Path noted(Value value, String text, Layer layer, Path path) {
         var absolute = path.toAbsolutePath();
         var written = text;
         if (purpose == Purpose.VALIDATE) { // what is printed can be saved in any folder
@@ -111,14 +214,15 @@ final class ReadContext {
         found.add(new Found(value.position(), Problem.warning(Shown.plain(value.where()), what, remedy)));
     }
 
-    private Problem withPosition(Found it) {
+    private Located withPosition(Found it) {
         var at = layers.size() > 1 ? it.position().withFile() : it.position().toString();
         var problem = it.problem();
-        return new Problem(
-                problem.severity(),
-                problem.where().isEmpty() ? at : at + ", " + problem.where(),
-                problem.what(),
-                problem.remedy());
+        var where = problem.where().isEmpty() ? at : at + ", " + problem.where();
+        var position = located(it.position());
+        var source = Layer.TEXT.equals(position.layer()) ? "" : String.valueOf(position.layer());
+        return new Located(
+                Diagnostic.of(it.code(), problem).at(source, position.line(), position.column()),
+                new Problem(problem.severity(), where, problem.what(), problem.remedy()));
     }
 
     /** Reports a missing key, unless a problem of the key itself explains why the key is missing. */
@@ -185,6 +289,10 @@ final class ReadContext {
         stopped = true;
     }
 
+    boolean isStopped() {
+        return stopped;
+    }
+
     /** The number of problems so far. */
     int count() {
         return found.size();
@@ -196,9 +304,9 @@ final class ReadContext {
     }
 
     /** Returns the problems of the document and those that the model's checks found, in the order of the lines. */
-    List<Problem> all(List<Problem> model) {
+    List<Located> all(List<Problem> model) {
         var all = new ArrayList<>(found);
-        for (var problem : stopped ? List.<Problem>of() : model) {
+        for (var problem : model) {
             var where = redirected(problem.where());
             if (!isInvalid(where)) {
                 var position = located(nearest(where));

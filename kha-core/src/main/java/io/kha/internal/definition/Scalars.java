@@ -94,7 +94,7 @@ final class Scalars {
     private static Optional<Path> path(Value.Scalar scalar, ReadContext context) {
         var text = scalar.text().strip();
         try {
-            return text.isEmpty() ? Optional.empty() : Optional.of(context.path(scalar, text));
+            return text.isEmpty() ? Optional.empty() : context.path(scalar, text);
         } catch (InvalidPathException e) {
             return Optional.empty();
         }

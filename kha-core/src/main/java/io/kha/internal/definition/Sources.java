@@ -1,5 +1,11 @@
 package io.kha.internal.definition;
 
+import io.kha.Cluster;
+import io.kha.Secret;
+import io.kha.internal.model.Draft;
+import io.kha.internal.pki.PemText;
+import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -7,8 +13,46 @@ import java.util.Map;
  *
  * @param names the text of each such name by its setting, such as {@code pki.clusterCa.key.env}
  * @param paths the text of each path by its absolute form
+ * @param origins where each content came from
+ * @param confined whether the document was not trusted
  */
-public record Sources(Map<String, String> names, Map<String, String> paths) {
+public record Sources(Map<String, String> names, Map<String, String> paths, List<Origin> origins, boolean confined)
+        implements SecretReferences {
     /** Of a cluster that a program has built. */
-    public static final Sources NONE = new Sources(Map.of(), Map.of());
+    public static final Sources NONE = new Sources(Map.of(), Map.of(), List.of(), false);
+
+    private static final VarHandle OF_CLUSTER = Draft.field("sources", Sources.class);
+
+    /** The reference by which a setting got its content. */
+    public record Origin(String where, Object content, Map<String, String> reference) {
+        boolean gave(Object secret) {
+            return content.equals(secret) || (content instanceof Secret key && PemText.of(key).equals(secret));
+        }
+    }
+
+    public static Sources in(Cluster cluster) {
+        return (Sources) OF_CLUSTER.get(cluster);
+    }
+
+    /** What still holds after a program has changed any settings. */
+    public Sources afterChange() {
+        return new Sources(Map.of(), Map.of(), origins, confined);
+    }
+
+    @Override
+    public Map<String, String> of(String where) {
+        return Map.of();
+    }
+
+    /** Goes by the content, because a program may have replaced the secret, or moved its add-on. Empty if no name fits. */
+    @Override
+    public Map<String, String> of(String where, Object secret) {
+        var same = origins.stream().filter(it -> it.gave(secret)).toList();
+        var references = same.stream().map(Origin::reference).distinct().toList();
+        return same.stream()
+                .filter(it -> references.size() == 1 || it.where().equals(where))
+                .map(Origin::reference)
+                .findFirst()
+                .orElse(Map.of());
+    }
 }

@@ -32,7 +32,12 @@ public final class TemporaryFolder implements AutoCloseable {
     /** Creates a folder, and removes those that other processes have left behind. */
     public static TemporaryFolder make() throws IOException {
         var mine = mine();
-        var folder = Files.createTempDirectory(mine);
+        Path folder;
+        try {
+            folder = Files.createTempDirectory(mine);
+        } catch (IOException e) {
+            throw new IOException(e + ": start Java with -Djava.io.tmpdir=FOLDER, naming a writable folder", e);
+        }
         var lock = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         try {
             lock.lock();

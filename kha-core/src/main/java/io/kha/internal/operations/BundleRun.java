@@ -2,12 +2,14 @@ package io.kha.internal.operations;
 
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.bundle.BundleFile;
 import io.kha.internal.bundle.Gathering;
 import io.kha.internal.bundle.Index;
 import io.kha.internal.bundle.Probing;
 import io.kha.internal.bundle.Wishes;
+import io.kha.internal.definition.Sources;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.progress.DownloadEvents;
@@ -23,8 +25,18 @@ import java.nio.file.StandardOpenOption;
 public final class BundleRun {
     private BundleRun() {}
 
+    private static void requireTrusted(Cluster cluster) {
+        if (Sources.in(cluster).confined()) {
+            throw new KhaException(
+                    ErrorCode.NOT_ALLOWED,
+                    "for a bundle, this machine would run the definition's programs and addons.helm, and contact its"
+                            + " registries and repositories: review the definition, and read it as a trusted one");
+        }
+    }
+
     /** Returns what can be had, and what cannot. */
     public static Probing.Probed probe(Cluster cluster, Wishes wishes) throws InterruptedException {
+        requireTrusted(cluster);
         if (!Artifacts.existFor(cluster.kubernetes())) {
             throw new KhaException("kha tries downloads only for Kubernetes 1.24 and later: for " + cluster.kubernetes()
                     + ", a plan checks the programs that the definition names");
@@ -47,6 +59,7 @@ public final class BundleRun {
 
     /** Returns what the new file has. */
     public static Index write(Cluster given, Path file, Wishes wishes) throws InterruptedException {
+        requireTrusted(given);
         if (!Artifacts.existFor(given.kubernetes())) {
             throw new KhaException("kha writes bundles only for Kubernetes 1.24 and later: for " + given.kubernetes()
                     + ", give the definition a folder of programs and archives of images");

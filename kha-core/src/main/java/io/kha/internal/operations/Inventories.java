@@ -182,7 +182,7 @@ public final class Inventories implements AutoCloseable {
             }
             return temporary.folder();
         } catch (IOException e) {
-            throw new KhaException("cannot make a temporary folder for downloads: " + e, e);
+            throw new KhaException("cannot make a temporary folder for downloads: " + e.getMessage(), e);
         }
     }
 

@@ -28,7 +28,8 @@ public enum Architecture {
         return machine;
     }
 
-    private Path in(Path path) {
+    /** The path with this architecture in place of the placeholder. */
+    public Path in(Path path) {
         return path.getFileSystem().getPath(path.toString().replace(PLACEHOLDER, word));
     }
 

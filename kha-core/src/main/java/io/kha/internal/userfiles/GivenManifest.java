@@ -50,6 +50,29 @@ public record GivenManifest(String source, String text, String trouble) {
         return checked("", GivenText.unmarked(text.endsWith("\n") ? text : text + "\n"));
     }
 
+    /** Stands in for a URL that is not asked. */
+    public static GivenManifest skipped(URI url) {
+        return new GivenManifest(url.toString(), "{kind: List, items: []}\n", "");
+    }
+
+    /** Reads a {@code file:} or {@code jar:} URI. The entry of a jar counts as a text, because no definition can name it. */
+    static GivenManifest resource(URI uri) {
+        try {
+            if ("file".equalsIgnoreCase(uri.getScheme())) {
+                return readAll(Path.of(uri));
+            }
+            var connection = uri.toURL().openConnection();
+            connection.setUseCaches(false); // or the jar stays open
+            try (var in = connection.getInputStream()) {
+                var bytes = in.readNBytes(LIMIT + 1);
+                var read = of("", bytes, bytes.length > LIMIT ? uri + " has more than " + (LIMIT >> 20) + " MiB" : "");
+                return read.trouble.isEmpty() ? of(read.text) : read;
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            return new GivenManifest("", "", Logins.masked("cannot read " + uri + " (" + e + ")"));
+        }
+    }
+
     public static GivenManifest read(Path file) {
         var given = GivenFile.read(Objects.requireNonNull(file, "manifest"), LIMIT);
         return of(file.toAbsolutePath().toString(), given.bytes(), given.trouble());

@@ -30,7 +30,8 @@ public final class LateManifest {
     }
 
     public static LateManifest at(URI url) {
-        return new LateManifest(Objects.requireNonNull(url, "manifest"), null);
+        boolean local = Objects.requireNonNull(url, "manifest").toString().matches("(?i)(file|jar):.*");
+        return local ? of(GivenManifest.resource(url)) : new LateManifest(url, null);
     }
 
     /** The manifest that a function has for this one's URL; this one if it is not from a URL, or the function has none. */

@@ -139,7 +139,7 @@ class SettingsTest {
 
     private static <R, W> void examples(Section<R, W> section, TreeMap<String, String> wrong) {
         for (var key : section.keys()) {
-            var context = new ReadContext(java.util.Optional.empty(), Wording.JAVA, Purpose.CHANGE);
+            var context = new ReadContext(java.util.Optional.empty(), Wording.JAVA, Purpose.CHANGE, null);
             var fields = YamlReader.read(key.toString(), context).orElseThrow();
             var read = key.codec().read(fields.fields().get(key.name()), "", context);
             var said = context.all(List.of()).stream()
