@@ -202,7 +202,7 @@ class ConfinedKeysTest {
         var without = reader.manifests(any -> null);
         assertEquals(ErrorCode.NOT_ALLOWED, assertThrows(KhaException.class, without::read).code());
         assertEquals(List.of(), Diagnostics.errors(without.validate()));
-        var bundle = assertThrows(KhaException.class, () -> Bundle.write(cluster, folder.resolve("bundle"), o -> o));
+        var bundle = assertThrows(KhaException.class, () -> Bundle.write(cluster, folder.resolve("bundle")));
         assertEquals(ErrorCode.NOT_ALLOWED, bundle.code());
         untouched("the manifest", cluster);
     }

@@ -132,7 +132,7 @@ class DefinitionReaderTest {
         var host = fleet.host(cluster.masters().get(0).name());
         assertEquals(
                 List.of("hello", "dummy-variable", "dummy-secret"),
-                Stream.of("/etc/a", "/etc/b", "/etc/c").map(path -> host.text(path).orElseThrow()).toList());
+                Stream.of("/etc/a", "/etc/b", "/etc/c").map(host::text).toList());
     }
 
     @Test

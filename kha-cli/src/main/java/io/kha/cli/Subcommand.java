@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -48,6 +49,10 @@ abstract class Subcommand implements Callable<Integer> {
             throw new KhaException(ErrorCode.INVALID_CALL, "this command writes one file: give --file only once");
         }
         return files[0];
+    }
+
+    final List<Path> paths() {
+        return List.of(files);
     }
 
     final DefinitionFiles files() {

@@ -642,6 +642,25 @@ class MainTest {
     }
 
     @Test
+    void aStrangersDefinitionIsValidatedWithinItsFolder() throws IOException {
+        Files.writeString(folder.resolve("dummy"), "DUMMY-4711");
+        var file = Files.createDirectory(folder.resolve("pr")).resolve("cluster.yaml");
+        var validate = "validate --untrusted ./pr -f ./pr/cluster.yaml";
+        Files.writeString(file, ONE_MASTER + "extends: ../dummy");
+        kha(1, "validate -f ./pr/cluster.yaml").says("DUMMY");
+        kha(1, validate).says("not-allowed: extends");
+        Files.writeString(file, ONE_MASTER + """
+                ssh: {user: ops, config: ../dummy}
+                downloads: {mirror: "https://files.example.org"}
+                system: {files: {/etc/a: {secret: {env: PATH}}}}
+                """);
+        kha(1, validate).says("not-allowed: downloads.mirror");
+        kha(0, validate + " --allow downloads.mirror").says("ssh.config: the key is ignored", "is not available here");
+        kha(1, validate + " --allow ssh.config").says("not among the keys");
+        kha(1, validate + " --print").says("without --untrusted");
+    }
+
+    @Test
     void theFilesOfALoginAreCheckedWithoutHosts() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
         for (var option : List.of("--ssh-config", "--inventory")) {

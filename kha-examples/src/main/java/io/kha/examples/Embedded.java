@@ -1,11 +1,13 @@
 package io.kha.examples;
 
 import io.kha.Cluster;
+import io.kha.DefinitionReader;
 import io.kha.Event;
 import io.kha.FileCache;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Progress;
+import io.kha.Secret;
 import io.kha.k8s.ClusterClient;
 import io.kha.transport.Transport;
 import io.kubernetes.client.openapi.ApiException;
@@ -69,6 +71,17 @@ final class Embedded {
             return runs.stream().map(CompletableFuture::join).toList();
         }
         // end::several[]
+    }
+
+    static Cluster ofTenant(String text, Function<String, Secret> vault) {
+        // tag::confined[]
+        var cluster = DefinitionReader.confined()
+                .networks("10.0.7.0/24") // this tenant's machines
+                .secrets(vault)
+                .text("cluster.yaml", text)
+                .read();
+        // end::confined[]
+        return cluster;
     }
 
     static int nodes(Kha kha, Cluster cluster, Transport ssh) throws ApiException {

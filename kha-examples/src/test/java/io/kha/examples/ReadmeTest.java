@@ -84,6 +84,8 @@ class ReadmeTest {
             assertEquals("kha\n", fleet.hosts().get(0).text("/etc/motd"));
             assertEquals(fleet.hosts().size(), Embedded.nodes(kha, cluster, fleet));
         }
+        var tenant = "{name: a, kubernetes: 1.36.2, masters: [10.0.7.1], network: {bridge: 10.244.0.0/16}}";
+        assertEquals("a", Embedded.ofTenant(tenant, name -> null).name());
         var outcomes = Embedded.several(List.of(cluster, TWO), SimulatedFleet::of, Runnable::run);
         assertEquals(2, outcomes.size());
         outcomes.forEach(Outcome::orThrow);

@@ -280,7 +280,9 @@ class HistoryTest extends WithSeededHosts {
     @Test
     void aClusterFromBinariesWithNodeProxiesAndFlannelComesBack() {
         given(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()).endpoint(Endpoint.nodeProxy()));
-        var found = kha.adopt(m1);
+        var untrusted = assertThrows(KhaException.class, () -> kha.adopt(m1));
+        assertTrue(untrusted.getMessage().contains("your review of programs.folder"), untrusted::getMessage);
+        var found = Definition.parse(kha.history(m1).get(0).definition());
         assertEquals(cluster, found);
         var plan = kha.plan(found);
         assertTrue(plan.isUpToDate() && !plan.updatesHistory(), plan::diff);
@@ -290,6 +292,17 @@ class HistoryTest extends WithSeededHosts {
                 .orThrow();
         var refused = assertThrows(KhaException.class, () -> kha.adopt(m1));
         assertTrue(refused.getMessage().contains("take it from the cluster's history"), refused::getMessage);
+    }
+
+    @Test
+    void adoptionReadsNoFileThatAHistoryNames() {
+        running(c -> {});
+        var motd = write("motd", "hello\n");
+        apply(Definition.parse(Definition.toYaml(cluster) + "system: {files: {/etc/motd: {file: " + motd + "}}}"));
+        write("motd", "DUMMY-4711\n");
+        var found = kha.adopt(m1);
+        assertFalse(Definition.toYaml(found, where -> Map.of("file", where)).contains("DUMMY"));
+        assertTrue(found.warnings().toString().contains("system.files./etc/motd.file"), found.warnings()::toString);
     }
 
     @Test
