@@ -62,8 +62,7 @@ public final class Cluster implements JsonDocument {
      * @throws InvalidClusterException if the new definition has errors; the exception lists all of them
      */
     public Cluster with(Consumer<? super Builder> say) {
-        var changed = Given.changed(new Builder(draft), say).build(wording);
-        return new Cluster(changed.draft, changed.warnings, Map.of(), wording, sources.afterChange());
+        return Resolution.changed(this, Given.changed(new Builder(draft), say).build(wording));
     }
 
     /** The name of the cluster. */

@@ -92,7 +92,7 @@ public final class Definition {
      *     {@code Map.of("file", setting)}, or the same with {@code "env"} or {@code "secret"}
      */
     public static String toYaml(Cluster cluster, Function<String, Map<String, String>> references) {
-        return DefinitionText.yaml(cluster.draft, references::apply);
+        return DefinitionText.yaml(cluster.draft, (where, secret) -> references.apply(where));
     }
 
     /**
@@ -110,7 +110,7 @@ public final class Definition {
      * @param references returns the reference to write instead of a private key, as for {@link #toYaml(Cluster, Function)}
      */
     public static String toJson(Cluster cluster, Function<String, Map<String, String>> references) {
-        return DefinitionText.json(cluster.draft, references::apply);
+        return DefinitionText.json(cluster.draft, (where, secret) -> references.apply(where));
     }
 
     /** Returns the JSON Schema of definitions, with which editors complete and check them. */

@@ -139,6 +139,11 @@ final class Resolution {
         return new Cluster(draft, problems, dnsNames, wording);
     }
 
+    /** A changed copy still knows the names of its secrets, and whether its definition was trusted. */
+    static Cluster changed(Cluster before, Cluster after) {
+        return new Cluster(after.draft, after.warnings(), Map.of(), after.wording(), before.sources.afterChange());
+    }
+
     private static String title(Draft draft, boolean resolved) {
         return "cluster \"" + Shown.plain(draft.name()) + (resolved ? "\" with the addresses of its DNS names" : "\"");
     }

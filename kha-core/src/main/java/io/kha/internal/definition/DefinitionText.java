@@ -143,11 +143,6 @@ public final class DefinitionText {
     /** Gives each host its login where it is first named. */
     private record WithLogins(SecretReferences references, Map<String, SshLogin> left) implements SecretReferences {
         @Override
-        public Map<String, String> of(String where) {
-            return references.of(where);
-        }
-
-        @Override
         public Map<String, String> of(String where, Object secret) {
             return references.of(where, secret);
         }

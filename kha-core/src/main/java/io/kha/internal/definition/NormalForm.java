@@ -176,7 +176,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         }
 
         @Override
-        public Map<String, String> of(String where) {
+        public Map<String, String> of(String where, Object secret) {
             return reference(where).orElseGet(() -> {
                 var file = where.replace('/', '_');
                 needs.put(where, "a secret that a program gave; put it into the file " + file);

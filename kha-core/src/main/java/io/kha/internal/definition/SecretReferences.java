@@ -8,12 +8,7 @@ import java.util.Map;
 @FunctionalInterface
 public interface SecretReferences {
     /** Returns the reference to the secret of a setting, such as {@code {file: ca.key}}. */
-    Map<String, String> of(String where);
-
-    /** The same for those who go by the secret itself. */
-    default Map<String, String> of(String where, Object secret) {
-        return of(where);
-    }
+    Map<String, String> of(String where, Object secret);
 
     /** Returns what to write for a path of this machine. */
     default String path(String where, String absolute) {

@@ -39,11 +39,6 @@ public record Sources(Map<String, String> names, Map<String, String> paths, List
         return new Sources(Map.of(), Map.of(), origins, confined);
     }
 
-    @Override
-    public Map<String, String> of(String where) {
-        return Map.of();
-    }
-
     /** Goes by the content, because a program may have replaced the secret, or moved its add-on. Empty if no name fits. */
     @Override
     public Map<String, String> of(String where, Object secret) {
