@@ -1,4 +1,4 @@
-package io.kha;
+package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +10,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.sun.net.httpserver.HttpServer;
+import io.kha.Bundle;
+import io.kha.Definition;
+import io.kha.DefinitionReader;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.HttpProxy;
+import io.kha.InvalidClusterException;
+import io.kha.KhaException;
+import io.kha.Manifests;
+import io.kha.Outcome;
 import io.kha.internal.util.Diagnostics;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -18,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,9 +56,7 @@ class ConfinedKeysTest {
     /** Values for the keys that are required beside the one that is tried. */
     private static final Map<String, String> BESIDE = Map.of(
             "address", "10.0.0.12",
-            "repository", "https://charts.example.org",
             "version", "1.0.0",
-            "issuer", "https://login.example.org",
             "hostPath", "/etc/a",
             "mountPath", "/etc/a",
             "every", "1h",
@@ -84,7 +93,7 @@ class ConfinedKeysTest {
         server.stop(0);
     }
 
-    private static List<Key> keys() throws IOException {
+    private List<Key> keys() throws IOException {
         var keys = new ArrayList<Key>();
         var schema = JSON.readTree(Definition.schema());
         for (var top : schema.path("properties").properties()) {
@@ -94,7 +103,7 @@ class ConfinedKeysTest {
         return keys;
     }
 
-    private static void walk(JsonNode schema, String name, Function<JsonNode, JsonNode> around, List<Key> keys) {
+    private void walk(JsonNode schema, String name, Function<JsonNode, JsonNode> around, List<Key> keys) {
         var type = schema.path("type").toString();
         if (type.contains("string") && !type.contains("integer")) {
             keys.add(new Key(name, around));
@@ -109,7 +118,9 @@ class ConfinedKeysTest {
             fields.put("any", schema.get("additionalProperties"));
         }
         var beside = JSON.createObjectNode();
-        schema.path("required").forEach(it -> beside.put(it.asText(), BESIDE.getOrDefault(it.asText(), "a")));
+        var values = new HashMap<>(BESIDE);
+        values.putAll(Map.of("repository", url, "url", url, "issuer", url.replace("http:", "https:")));
+        schema.path("required").forEach(it -> beside.put(it.asText(), values.getOrDefault(it.asText(), "a")));
         fields.forEach((key, value) ->
                 walk(value, name + "." + key, it -> around.apply(beside.deepCopy().set(key, it)), keys));
     }
@@ -156,7 +167,6 @@ class ConfinedKeysTest {
             }
         }
         open.removeAll(refused);
-        System.out.println("OPEN " + refused.size() + " " + String.join(" ", open));
         var listed = new TreeSet<String>();
         for (var line : Files.readAllLines(Path.of("src/test/resources/unconfined-keys.txt"))) {
             var words = line.split(":? ", -1);
@@ -181,7 +191,7 @@ class ConfinedKeysTest {
         int applied = 0;
         for (var text : texts) {
             var cluster = READER.text("tenant", text).read();
-            try (var kha = Kha.over(SimulatedFleet.of(cluster))) {
+            try (var kha = Built.kha(SimulatedFleet.of(cluster))) {
                 var plan = kha.plan(cluster);
                 if (plan.errors().isEmpty() && kha.apply(plan) instanceof Outcome.Applied) {
                     applied++;
@@ -211,7 +221,6 @@ class ConfinedKeysTest {
     void aTrustedDefinitionReachesTheDummies() throws IOException {
         var thrown = assertThrows(KhaException.class, () -> Definition.parse("extends: " + file));
         assertTrue(thrown.getMessage().contains(MARK), thrown::getMessage);
-        System.out.println("ATIME " + Files.getAttribute(file, "lastAccessTime"));
         assertThrows(KhaException.class, () -> Definition.parse("addons: {install: [{name: a, manifests: '" + url + "'}]}"));
         assertEquals(1, requests.get());
     }

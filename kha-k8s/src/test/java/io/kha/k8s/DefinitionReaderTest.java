@@ -1,9 +1,19 @@
-package io.kha;
+package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Addons;
+import io.kha.ConfigFile;
+import io.kha.Definition;
+import io.kha.DefinitionReader;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.InvalidClusterException;
+import io.kha.KhaException;
+import io.kha.Manifests;
+import io.kha.Secret;
 import io.kha.internal.util.Diagnostics;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -125,7 +135,7 @@ class DefinitionReaderTest {
         assertThrows(InvalidClusterException.class, reader.variables(any -> null)::read);
         var cluster = reader.variables(Map.of("PATH", "dummy-variable")::get).read();
         var fleet = SimulatedFleet.of(cluster);
-        try (var kha = Kha.over(fleet)) {
+        try (var kha = Built.kha(fleet)) {
             kha.apply(kha.plan(cluster)).orThrow();
             assertTrue(kha.history(cluster).get(0).definition().contains("file: link"));
         }
