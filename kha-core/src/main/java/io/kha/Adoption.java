@@ -26,7 +26,7 @@ final class Adoption {
         try {
             found = new AdoptionRun(resources.engine(), entry).run();
         } catch (KhaException e) {
-            throw last.map(revision -> new KhaException(
+            throw last.map(revision -> ErrorCode.INVALID_DEFINITION.exception(
                             "the definition of revision " + revision.number() + " needs " + needs(revision, refused)
                                     + ": take it from the cluster's history, and provide that. The hosts alone do not give one: "
                                     + e.getMessage(),

@@ -46,7 +46,7 @@ public final class CertificateStatus implements JsonDocument {
                             .map(name -> Shown.visible((String) name))
                             .toList();
         } catch (CertificateParsingException e) {
-            throw new KhaException(host + ": the names in " + file + " cannot be read", e);
+            throw ErrorCode.CERTIFICATE_PROBLEM.exception(host + ": the names in " + file + " cannot be read", e);
         }
     }
 

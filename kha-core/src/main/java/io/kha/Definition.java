@@ -130,7 +130,8 @@ public final class Definition {
         var problems = found.stream().map(Located::problem).toList();
         if (!errors.isEmpty()) {
             var shown = problems.stream().filter(it -> it.severity() == Problem.Severity.ERROR);
-            throw new InvalidClusterException(errors, shown.toList(), definition.name());
+            var coded = errors.stream().map(it -> ManifestUrls.coded(it, draft)).toList();
+            throw new InvalidClusterException(coded, shown.toList(), definition.name());
         }
         return new Cluster(draft, problems, Map.of(), wording, definition.sources());
     }

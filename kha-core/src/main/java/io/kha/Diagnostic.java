@@ -30,6 +30,10 @@ public final class Diagnostic implements JsonDocument {
         return new Diagnostic(code, problem, new Position(source, line, column));
     }
 
+    Diagnostic withCode(ErrorCode other) {
+        return new Diagnostic(other, problem, position);
+    }
+
     /** The kind of problem. */
     public ErrorCode code() {
         return code;

@@ -2,6 +2,7 @@ package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.kha.internal.util.Diagnostics;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,8 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode HOST_REFUSED = code("host-refused", false);
     /** Another run holds the lock. */
     public static final ErrorCode LOCKED = code("locked", true);
+    /** Another run has taken a host over from this one. */
+    public static final ErrorCode TAKEN_OVER = code("taken-over", false);
     /** An operation of an earlier run is still running on a host. */
     public static final ErrorCode HOST_BUSY = code("host-busy", true);
     /** A host sent an answer that kha does not understand. */
@@ -151,6 +154,16 @@ public final class ErrorCode implements Serializable {
     /** Whether the cause can pass by itself, so that the same call may succeed later. */
     public boolean retryable() {
         return retryable;
+    }
+
+    /** Returns an exception with this code. */
+    public KhaException exception(String message) {
+        return new KhaException(this, message);
+    }
+
+    /** Returns an exception with the code of its cause, or with this code if the cause has none. */
+    public KhaException exception(String message, Throwable cause) {
+        return new KhaException(Diagnostics.code(cause, this), message, cause);
     }
 
     private Object readResolve() {

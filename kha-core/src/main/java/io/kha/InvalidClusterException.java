@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Thrown when the definition of a cluster has errors. Contains all of them, each with its remedy. */
@@ -30,9 +31,13 @@ public final class InvalidClusterException extends KhaException {
 
     /** Throws an exception with the errors among some problems, if there are any. */
     static void throwIfInvalid(String what, List<Problem> problems) {
+        throwIfInvalid(what, problems, it -> it);
+    }
+
+    static void throwIfInvalid(String what, List<Problem> problems, UnaryOperator<Diagnostic> coded) {
         var errors = Diagnostics.errors(Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems));
         if (!errors.isEmpty()) {
-            throw new InvalidClusterException(errors, what);
+            throw new InvalidClusterException(errors.stream().map(coded).toList(), what);
         }
     }
 

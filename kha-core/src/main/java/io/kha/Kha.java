@@ -317,7 +317,7 @@ public final class Kha implements AutoCloseable {
         Objects.requireNonNull(listener, "listener");
         var own = Objects.requireNonNull(cancellation, "cancellation").child();
         return calls.run("apply", cluster.name(), Kind.PLANNING, own, () -> new Outcome.Cancelled(0, plan), it -> {
-            Problem.requireNone(plan.errors());
+            plan.orThrow();
             requireApi(); // the plan may have been made elsewhere
             return it.shown(plan, recipe, HostNames.of(cluster, absent), listener, own);
         });

@@ -21,7 +21,7 @@ public class KhaException extends RuntimeException implements JsonDocument {
 
     /** Creates an exception with a message and a cause, whose code it takes if that is a {@code KhaException}. */
     public KhaException(String message, Throwable cause) {
-        this(cause instanceof KhaException known ? known.code : ErrorCode.UNKNOWN, message, cause);
+        this(Diagnostics.code(cause, ErrorCode.UNKNOWN), message, cause);
     }
 
     /** Creates an exception with a code and a message. */
@@ -45,7 +45,7 @@ public class KhaException extends RuntimeException implements JsonDocument {
         this.diagnostics = diagnostics.isEmpty() ? null : List.copyOf(diagnostics);
     }
 
-    /** The kind of error. Among several errors, one that a retry does not cure comes first. */
+    /** The kind of error. Among several errors, this is the code of the likely cause. */
     public ErrorCode code() {
         return code;
     }

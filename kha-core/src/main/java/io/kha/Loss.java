@@ -113,7 +113,7 @@ public final class Loss implements JsonDocument {
         var accepted = List.copyOf(kinds);
         for (var kind : accepted) {
             if (!ACCEPTABLE.contains(kind)) {
-                throw new KhaException(Shown.quoted(kind)
+                throw ErrorCode.INVALID_CALL.exception(Shown.quoted(kind)
                         + (NEVER_ACCEPTABLE.contains(kind)
                                 ? " can never be accepted by kind: each such plan needs its own approval"
                                 : " is not a kind of loss")

@@ -23,7 +23,7 @@ public record MaintenanceWindow(LocalTime from, LocalTime until, ZoneId zone) {
     public MaintenanceWindow {
         Objects.requireNonNull(zone, "zone");
         if (from.equals(Objects.requireNonNull(until, "until"))) {
-            throw new KhaException("the window opens and closes at " + from + ": give two different times");
+            throw ErrorCode.INVALID_CALL.exception("the window opens and closes at " + from + ": give two different times");
         }
     }
 
@@ -46,7 +46,7 @@ public record MaintenanceWindow(LocalTime from, LocalTime until, ZoneId zone) {
         } catch (DateTimeException e) {
             why = " (" + Shown.reason(String.valueOf(e.getMessage())) + ")";
         }
-        throw new KhaException(
+        throw ErrorCode.INVALID_CALL.exception(
                 Shown.quoted(text) + " is not a window" + why
                         + ": give its beginning and its end with four digits each, from 00:00 to 23:59, as in 22:00-04:00 or '22:00-04:00 Europe/Berlin'");
     }

@@ -4,10 +4,13 @@ import io.kha.internal.bundle.BundleSource;
 import io.kha.internal.download.Network;
 import io.kha.internal.download.Transfers;
 import io.kha.internal.download.Watcher;
+import io.kha.internal.model.Draft;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
+import io.kha.internal.util.Shown;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -35,6 +38,20 @@ final class ManifestUrls {
         change(values, manifest -> manifest.from(texts));
     }
 
+    /** The checks know only the words of a manifest's trouble. This gives their error the manifest's code. */
+    static Diagnostic coded(Diagnostic error, Draft draft) {
+        var given = new ArrayList<GivenManifest>();
+        change(new MutableDraft(draft), manifest -> {
+            manifest.known().ifPresent(given::add);
+            return manifest;
+        });
+        return given.stream()
+                .filter(it -> Shown.visible(Shown.reason(it.trouble())).equals(error.what()))
+                .findFirst()
+                .map(it -> error.withCode(it.code()))
+                .orElse(error);
+    }
+
     private static void change(MutableDraft values, UnaryOperator<LateManifest> change) {
         if (values.network != null) {
             values.network = values.network.withManifest(change);
@@ -50,10 +67,10 @@ final class ManifestUrls {
             var transfers = new Transfers(Network.direct().through(proxy), Watcher.NONE);
             return GivenManifest.of(url.toString(), transfers.read(url, GivenManifest.LIMIT), "");
         } catch (KhaException e) {
-            return new GivenManifest(url.toString(), "", String.valueOf(e.getMessage()));
+            return new GivenManifest(url.toString(), "", String.valueOf(e.getMessage()), e.code());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new GivenManifest(url.toString(), "", "the download was interrupted");
+            return new GivenManifest(url.toString(), "", "the download was interrupted", ErrorCode.INTERRUPTED);
         }
     }
 }

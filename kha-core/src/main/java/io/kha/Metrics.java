@@ -108,7 +108,7 @@ public final class Metrics implements JsonDocument {
         boolean exists = Files.exists(given);
         var file = exists ? given.toRealPath() : given;
         if (exists && Files.size(file) > 0 && !isOwn(file)) {
-            throw new KhaException(given + " does not have the metrics of " + status.cluster()
+            throw ErrorCode.INVALID_CALL.exception(given + " does not have the metrics of " + status.cluster()
                     + ", so kha leaves it as it is: give each cluster a file of its own");
         }
         var part = file.resolveSibling(".kha-metrics-" + UUID.randomUUID() + ".part");

@@ -1,6 +1,9 @@
 package io.kha;
 
+import io.kha.internal.document.PlanCodes;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
+import java.util.List;
 
 /** What a {@link Kha} says that has found no client for the Kubernetes API. */
 final class MissingApi {
@@ -11,8 +14,8 @@ final class MissingApi {
     private MissingApi() {}
 
     static Plan addTo(Plan plan) {
-        var problems = Lists.with(plan.problems(), Problem.error(plan.cluster().name(), WHAT, REMEDY));
-        return plan.with(plan.steps(), problems, plan.executions());
+        var error = Diagnostics.error(ErrorCode.MISSING_DEPENDENCY, plan.cluster().name(), WHAT, REMEDY);
+        return PlanCodes.adding(plan, List.of(error));
     }
 
     static Report addTo(Report report) {
@@ -22,6 +25,6 @@ final class MissingApi {
     }
 
     static KhaException exception() {
-        return new KhaException(WHAT + ": " + REMEDY);
+        return ErrorCode.MISSING_DEPENDENCY.exception(WHAT + ": " + REMEDY);
     }
 }

@@ -83,8 +83,11 @@ public sealed interface Outcome extends JsonDocument {
     default List<Diagnostic> diagnostics() {
         return match(
                 a -> List.of(),
-                f -> List.of(Diagnostics.error(ErrorCode.UNKNOWN, f.failure.host(), f.failure.said(), f.failure.remedy())),
-                c -> List.of(Diagnostics.error(ErrorCode.CANCELLED, "", c.toString(), "")));
+                f -> f.remaining.end(
+                        Diagnostics.error(ErrorCode.UNKNOWN, f.failure.host(), f.failure.said(), f.failure.remedy())),
+                c -> c.remaining.end(c.reason()
+                        .map(why -> c.remaining.diagnostics().get(c.remaining.problems().indexOf(why)))
+                        .orElseGet(() -> Diagnostics.error(ErrorCode.CANCELLED, "", c.toString(), ""))));
     }
 
     private static String remain(Plan plan) {

@@ -3,6 +3,7 @@ package io.kha;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.Forms;
 import io.kha.internal.document.HighlightsText;
+import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
@@ -38,6 +39,7 @@ public final class Plan implements JsonDocument {
     private final boolean saved;
     private final Basis basis;
     private final PlanOrigin origin;
+    private final PlanCodes codes;
     private final List<Highlight> highlights;
 
     /** The cluster and the revision that the plan is for, as far as its format tells. */
@@ -52,7 +54,9 @@ public final class Plan implements JsonDocument {
             boolean saved,
             Basis basis,
             PlanOrigin origin,
-            List<Highlight> highlights) {
+            List<Highlight> highlights,
+            PlanCodes codes) {
+        this.codes = codes;
         this.cluster = cluster;
         this.steps = List.copyOf(steps);
         this.problems = List.copyOf(problems);
@@ -65,7 +69,17 @@ public final class Plan implements JsonDocument {
     }
 
     private Plan copy(Basis basis, PlanOrigin origin, List<Highlight> highlights) {
-        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights);
+        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, codes);
+    }
+
+    /** For {@link PlanCodes}. */
+    Plan withCodes(PlanCodes other) {
+        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, other);
+    }
+
+    /** Why an apply has left this plan undone. */
+    List<Diagnostic> end(Diagnostic otherwise) {
+        return codes.end().isEmpty() ? List.of(otherwise) : codes.end();
     }
 
     /** For {@link PlanOrigin#of}. */
@@ -95,7 +109,9 @@ public final class Plan implements JsonDocument {
             Collection<String> absent) {
         var resolved = Resolution.recorded(cluster, Map.of());
         var basis = new Basis(PlanDocument.FORMAT, "", 0, false);
-        return new Plan(resolved, steps, problems, executions, absent, false, basis, PlanOrigin.UNKNOWN, List.of());
+        var none = PlanCodes.of(List.of(), List.of());
+        return new Plan(
+                resolved, steps, problems, executions, absent, false, basis, PlanOrigin.UNKNOWN, List.of(), none);
     }
 
     /**
@@ -110,19 +126,21 @@ public final class Plan implements JsonDocument {
     public static Plan read(Cluster cluster, String json) {
         var document = PlanDocument.read(json, cluster.wording());
         if (!document.cluster().equals(cluster.name())) {
-            throw new KhaException("the plan is for cluster \"" + document.cluster() + "\", not for \"" + cluster.name()
+            throw ErrorCode.OTHER_CLUSTER.exception("the plan is for cluster \"" + document.cluster() + "\", not for \"" + cluster.name()
                     + "\": read it with the cluster it was made for");
         }
+        var problems = document.problems().stream().map(PlanDocument.Coded::read).toList();
         return new Plan(
                 Resolution.recorded(cluster, document.addresses()),
                 document.steps(),
-                document.problems(),
+                Diagnostics.problems(problems),
                 document.executions(),
                 document.absent(),
                 true,
                 new Basis(document.format(), document.identity(), document.revision(), document.updatesHistory()),
                 document.origin(),
-                document.highlights().stream().map(PlanDocument.Said::read).toList());
+                document.highlights().stream().map(PlanDocument.Said::read).toList(),
+                PlanCodes.of(problems, List.of()));
     }
 
     /**
@@ -154,7 +172,7 @@ public final class Plan implements JsonDocument {
                         PlanDocument.destroys(steps),
                         executions,
                         absent,
-                        problems,
+                        diagnostics().stream().map(PlanDocument.Coded::of).toList(),
                         steps)
                 .write();
     }
@@ -169,7 +187,8 @@ public final class Plan implements JsonDocument {
         var kept = highlights.stream()
                 .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
                 .toList();
-        return new Plan(cluster, steps, problems, executions, absent, false, basis, origin, kept);
+        var known = new PlanCodes(codes.problems(), List.of());
+        return new Plan(cluster, steps, problems, executions, absent, false, basis, origin, kept, known);
     }
 
     /**
@@ -317,7 +336,17 @@ public final class Plan implements JsonDocument {
 
     /** The {@link #problems()} with their codes, in the same order. */
     public List<Diagnostic> diagnostics() {
-        return Diagnostics.all(ErrorCode.UNKNOWN, problems);
+        return problems.stream().map(codes::diagnostic).toList();
+    }
+
+    /**
+     * Returns this plan if it can be applied.
+     *
+     * @throws KhaException if the plan has errors, which are its {@link KhaException#diagnostics()}
+     */
+    public Plan orThrow() {
+        Problem.requireNone(Diagnostics.errors(diagnostics()));
+        return this;
     }
 
     /** The errors among the problems. The plan can be applied if there are none. */

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -56,11 +57,12 @@ public record Problem(Severity severity, String where, String what, String remed
     }
 
     /** Throws an exception with the errors of a plan, if there are any. */
-    static void requireNone(List<Problem> errors) {
+    static void requireNone(List<Diagnostic> errors) {
         if (!errors.isEmpty()) {
-            throw new KhaException(merged(errors).stream()
+            var message = merged(Diagnostics.problems(errors)).stream()
                     .map(problem -> "\n  - " + problem)
-                    .collect(Collectors.joining("", "the plan has errors, so nothing was changed:", "")));
+                    .collect(Collectors.joining("", "the plan has errors, so nothing was changed:", ""));
+            throw new KhaException(errors, message, null);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.kha;
 
 import io.kha.internal.model.CheckIds;
+import io.kha.internal.step.Symptom;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,9 +20,11 @@ public record Report(List<String> checks, List<Finding> findings) implements Jso
 
     /** The {@link #findings()} with their codes, in the same order. */
     public List<Diagnostic> diagnostics() {
+        var known = new HashMap<Finding, Symptom>();
+        CheckIds.symptoms(checks).forEach(it -> known.put(it.finding(), it));
         return findings.stream()
                 .map(it -> Diagnostic.of(
-                        ErrorCode.UNKNOWN,
+                        known.computeIfAbsent(it, Symptom::new).code(),
                         new Problem(Problem.Severity.valueOf(it.severity().name()), it.host(), it.what(), it.remedy())))
                 .toList();
     }

@@ -67,7 +67,7 @@ final class Resolution {
                 .filter(answer -> Ip.trouble(answer).isEmpty())
                 .min(Comparator.comparing(answer -> answer.contains(":")))
                 .orElseThrow(
-                        () -> new KhaException(
+                        () -> ErrorCode.INVALID_DEFINITION.exception(
                                 master.address()
                                         + " does not resolve to the address of a host: correct the name or its record, or give the master's address"));
         var resolved = new Host(master.name(), address, master.port());
@@ -98,7 +98,7 @@ final class Resolution {
     static Cluster recorded(Cluster cluster, Map<String, String> addresses) {
         for (var host : named(cluster)) {
             if (Ip.address(addresses.getOrDefault(host.address(), "")).isEmpty()) {
-                throw new KhaException("the plan has no address for " + host.address()
+                throw ErrorCode.OTHER_DEFINITION.exception("the plan has no address for " + host.address()
                         + ": use the cluster that it was made for, or plan again");
             }
         }
@@ -135,7 +135,7 @@ final class Resolution {
     /** Makes a cluster of settings that pass the checks, before or after its DNS names are resolved. */
     static Cluster checked(Draft draft, Map<String, String> dnsNames, Wording wording) {
         var problems = Validation.of(draft, Instant.now(), wording);
-        InvalidClusterException.throwIfInvalid(title(draft, !dnsNames.isEmpty()), problems);
+        InvalidClusterException.throwIfInvalid(title(draft, !dnsNames.isEmpty()), problems, it -> ManifestUrls.coded(it, draft));
         return new Cluster(draft, problems, dnsNames, wording);
     }
 

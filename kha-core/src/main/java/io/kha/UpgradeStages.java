@@ -69,7 +69,7 @@ final class UpgradeStages {
         }
         if (to.minor() > Release.NEWEST
                 && to.minor() > running.minor() + 1) { // a typo would go too far, with no way back
-            throw new KhaException("Kubernetes " + to + " is newer than 1." + Release.NEWEST
+            throw ErrorCode.VERSION_SKEW.exception("Kubernetes " + to + " is newer than 1." + Release.NEWEST
                     + ", the newest version that this kha knows, and the cluster runs " + running
                     + ": check the version; beyond 1." + Release.NEWEST + ", upgrade by one minor version at a time");
         }
@@ -102,7 +102,7 @@ final class UpgradeStages {
     private Cluster stage(Version version, List<Host> due) {
         for (var worker : due) {
             if (target.holdsVersion(worker)) {
-                throw new KhaException(
+                throw ErrorCode.VERSION_SKEW.exception(
                         worker.name() + " is held at " + workers.get(worker) + ": " + WorkersBehind.release(target));
             }
         }
@@ -128,7 +128,7 @@ final class UpgradeStages {
                     .pools(pools));
             return new Cluster(stage.draft, stage.warnings(), Map.of(), stage.wording(), target.sources);
         } catch (InvalidClusterException e) {
-            throw new KhaException(
+            throw ErrorCode.VERSION_SKEW.exception(
                     "the upgrade goes through Kubernetes " + version
                             + ", which the definition does not fit; upgrade first, and add these settings afterwards. "
                             + e.getMessage(),

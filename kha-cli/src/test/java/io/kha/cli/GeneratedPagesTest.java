@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Definition;
+import io.kha.ErrorCode;
 import io.kha.testing.SimulatedFleet;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +49,27 @@ class GeneratedPagesTest {
     @Test
     void commands_areThoseOfTheCommandLine() throws IOException {
         check("reference/commands.md", new CommandsPage(Terminals.commandLine()).text());
+    }
+
+    @Test
+    void errors_areThoseOfErrorCode() throws IOException {
+        var source = Files.readString(Path.of("../kha-core/src/main/java/io/kha/ErrorCode.java"));
+        var page = new StringBuilder("""
+                # Error codes
+
+                Every error and warning has one of these codes. A code keeps its name and meaning. Later versions may add codes, and give an error a more exact one. [The guide](../guides/java/errors.md) shows how a program uses them.
+
+                | code | a retry can help | meaning |
+                |---|---|---|
+                """);
+        for (var code : ErrorCode.values()) {
+            var constant = code.id().toUpperCase(Locale.ROOT).replace('-', '_');
+            var comment = Pattern.compile("/\\*\\* (.*) \\*/\\s+public static final ErrorCode " + constant + " =")
+                    .matcher(source);
+            assertTrue(comment.find(), constant + " needs a comment of one line");
+            page.append("| `" + code + "` | " + (code.retryable() ? "yes" : "no") + " | " + comment.group(1) + " |\n");
+        }
+        check("reference/errors.md", page.toString());
     }
 
     @Tag("slow")

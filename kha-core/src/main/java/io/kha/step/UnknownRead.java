@@ -1,11 +1,14 @@
 package io.kha.step;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.KhaException;
 import io.kha.internal.model.ReadName;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown by {@link Seen#get} if there is no answer, so that a missing answer is never mistaken for "absent". Steps should not catch it. kha
@@ -42,11 +45,16 @@ public final class UnknownRead extends RuntimeException {
 
     /** Creates an exception with the output of the program that failed to answer; empty if there is none. */
     public UnknownRead(Host host, Read<?> read, Why why, String words) {
-        this(host, read, why, words, List.of(read));
+        this(host, read, why, words, List.of(read), null);
     }
 
-    private UnknownRead(Host host, Read<?> read, Why why, String words, List<Read<?>> reads) {
-        super(message(host, read, why, words), null, false, false);
+    /** Creates an exception whose cause gives it its {@link #code()}. */
+    public UnknownRead(Host host, Read<?> read, Why why, String words, KhaException cause) {
+        this(host, read, why, words, List.of(read), cause);
+    }
+
+    private UnknownRead(Host host, Read<?> read, Why why, String words, List<Read<?>> reads, @Nullable Throwable cause) {
+        super(message(host, read, why, words), cause, false, false);
         this.words = words;
         this.host = host;
         this.read = read;
@@ -58,6 +66,14 @@ public final class UnknownRead extends RuntimeException {
         return why == Why.TOO_LARGE
                 ? host + ": " + ReadName.of(read) + " is too large: " + ReadName.reason(why)
                 : host + ": cannot read " + ReadName.of(read) + ": " + (words.isEmpty() ? ReadName.reason(why) : words);
+    }
+
+    /** The code of an error that this missing answer leads to. */
+    public ErrorCode code() {
+        if (getCause() instanceof KhaException cause) {
+            return cause.code();
+        }
+        return why == Why.UNASKED || why == Why.UNSETTLED ? ErrorCode.INVALID_RECIPE : ErrorCode.UNREADABLE_STATE;
     }
 
     /** The host that did not answer. */
@@ -74,7 +90,7 @@ public final class UnknownRead extends RuntimeException {
     public UnknownRead with(Collection<? extends Read<?>> further) {
         var all = new LinkedHashSet<>(reads);
         all.addAll(further);
-        return new UnknownRead(host, read, why, words, List.copyOf(all));
+        return new UnknownRead(host, read, why, words, List.copyOf(all), getCause());
     }
 
     /** The read without an answer, and those that were added by {@link #with}. */

@@ -4,6 +4,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.util.Diagnostics;
+import io.kha.step.Fleet;
 import java.util.List;
 
 /**
@@ -16,28 +17,21 @@ public class TransportException extends KhaException {
     /** Why a host could not be used. */
     public enum Kind {
         /** The connection could not be made, or it broke. Trying again may help. */
-        UNREACHABLE(ErrorCode.HOST_UNREACHABLE),
+        UNREACHABLE,
         /** The host has another key than expected. Nothing was sent. Trying again does not help. */
-        HOST_KEY(ErrorCode.HOST_KEY),
+        HOST_KEY,
         /** The host rejected the user, the key or the password. */
-        AUTHENTICATION(ErrorCode.AUTHENTICATION_FAILED),
+        AUTHENTICATION,
         /** The host did not answer in time. The running operation may have taken effect. */
-        TIMEOUT(ErrorCode.HOST_TIMEOUT),
+        TIMEOUT,
         /** The host refused sudo, forwarding or a shell. */
-        REFUSED(ErrorCode.HOST_REFUSED),
+        REFUSED,
         /** Another writer holds the host's lock. */
-        HELD(ErrorCode.LOCKED),
+        HELD,
         /** An operation of an earlier writer is still running on the host. It ends by itself. */
-        BUSY(ErrorCode.HOST_BUSY),
+        BUSY,
         /** The host sent an answer that kha does not understand. */
-        PROTOCOL(ErrorCode.PROTOCOL_ERROR);
-
-        @SuppressWarnings("ImmutableEnumChecker") // ErrorCode is immutable
-        private final ErrorCode code;
-
-        Kind(ErrorCode code) {
-            this.code = code;
-        }
+        PROTOCOL
     }
 
     private final Kind kind;
@@ -45,16 +39,30 @@ public class TransportException extends KhaException {
 
     /** Creates an exception about the host of this name. */
     public TransportException(Kind kind, String host, String message) {
-        super(kind.code, host + ": " + message);
+        super(codeOf(kind, host), host + ": " + message);
         this.kind = kind;
         this.host = host;
     }
 
     /** Creates an exception about the host of this name, with a cause. */
     public TransportException(Kind kind, String host, String message, Throwable cause) {
-        super(kind.code, host + ": " + message, cause);
+        super(codeOf(kind, host), host + ": " + message, cause);
         this.kind = kind;
         this.host = host;
+    }
+
+    private static ErrorCode codeOf(Kind kind, String host) {
+        boolean api = Fleet.API.name().equals(host);
+        return switch (kind) {
+            case UNREACHABLE -> api ? ErrorCode.API_UNAVAILABLE : ErrorCode.HOST_UNREACHABLE;
+            case TIMEOUT -> api ? ErrorCode.API_UNAVAILABLE : ErrorCode.HOST_TIMEOUT;
+            case HOST_KEY -> api ? ErrorCode.CERTIFICATE_PROBLEM : ErrorCode.HOST_KEY;
+            case AUTHENTICATION -> api ? ErrorCode.API_REJECTED : ErrorCode.AUTHENTICATION_FAILED;
+            case REFUSED -> ErrorCode.HOST_REFUSED;
+            case HELD -> ErrorCode.LOCKED;
+            case BUSY -> ErrorCode.HOST_BUSY;
+            case PROTOCOL -> ErrorCode.PROTOCOL_ERROR;
+        };
     }
 
     /** Why the host could not be used. */
@@ -64,7 +72,8 @@ public class TransportException extends KhaException {
 
     @Override
     public List<Diagnostic> diagnostics() {
-        return List.of(Diagnostics.error(code(), host, String.valueOf(getMessage()), ""));
+        var what = String.valueOf(super.getMessage()).substring((host + ": ").length());
+        return List.of(Diagnostics.error(code(), host, what, ""));
     }
 
     /** The name of the host. */

@@ -1,6 +1,7 @@
 package io.kha.k8s;
 
 import io.kha.Cni;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
@@ -70,7 +71,7 @@ public final class Application {
     /** An application's manifest is read like a network's: in the same encodings, and within the same limits. */
     private static Application deploy(ApiClient client, Cni read, String name) {
         if (!read.trouble().isEmpty()) {
-            throw new KhaException("cannot read " + name + ": " + read.trouble());
+            throw ErrorCode.LOCAL_IO.exception("cannot read " + name + ": " + read.trouble());
         }
         var api = new Api(client);
         var deployed = Deployed.of(api, read.manifest().orElseThrow());
@@ -94,7 +95,7 @@ public final class Application {
                 return new Application(
                         api, List.of(new Workload(Workload.CONTROLLER, namespace, deployment, controller)), List.of());
             }
-            throw new KhaException("the cluster has no Deployment " + namespace + "/" + deployment);
+            throw ErrorCode.NOT_FOUND.exception("the cluster has no Deployment " + namespace + "/" + deployment);
         }
         return new Application(api, List.of(new Workload("Deployment", namespace, deployment, path)), List.of());
     }
@@ -190,14 +191,14 @@ public final class Application {
     }
 
     private Doc now(Workload deployment) {
-        return api.object(deployment.path()).orElseThrow(() -> new KhaException("the cluster has no " + deployment));
+        return api.object(deployment.path()).orElseThrow(() -> ErrorCode.NOT_FOUND.exception("the cluster has no " + deployment));
     }
 
     private Workload deployment() {
         if (deployments.size() == 1) {
             return deployments.get(0);
         }
-        throw new KhaException(
+        throw ErrorCode.INVALID_CALL.exception(
                 deployments.isEmpty()
                         ? "the manifest has no Deployment: only Deployments and ReplicationControllers can be exposed, scaled and rolled"
                         : "the manifest has several Deployments: name one of them, as in Application.named(client, \""

@@ -2,6 +2,7 @@ package io.kha.k8s;
 
 import io.kha.Access;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.NodeProxy;
 import io.kha.k8s.internal.client.Deadlines;
@@ -57,7 +58,7 @@ public final class ClusterClient implements AutoCloseable {
         try {
             return Config.fromConfig(new StringReader(access.kubeconfig().revealText()));
         } catch (IOException | RuntimeException e) { // its message may quote the kubeconfig
-            throw new KhaException("client-java cannot read the kubeconfig ("
+            throw ErrorCode.INVALID_FILE.exception("client-java cannot read the kubeconfig ("
                     + e.getClass().getSimpleName() + "): use the /etc/kubernetes/admin.conf of a master");
         }
     }

@@ -1,5 +1,6 @@
 package io.kha.k8s;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 
 /**
@@ -10,6 +11,6 @@ public final class RolloutFailedException extends KhaException {
     private static final long serialVersionUID = 1L;
 
     RolloutFailedException(String message) {
-        super(message);
+        super(ErrorCode.ADDON_PROBLEM, message);
     }
 }

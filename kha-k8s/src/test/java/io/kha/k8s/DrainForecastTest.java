@@ -8,6 +8,7 @@ import io.kha.Addons;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.ErrorCode;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
@@ -15,6 +16,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.internal.util.Diagnostics;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import java.util.List;
@@ -91,7 +93,9 @@ class DrainForecastTest {
         given(built);
         post(DEPLOYMENTS, SHOP);
         post(BUDGETS, BUDGET.formatted(1));
-        blocks(kha.plan(built.with(c -> c.kubernetes("1.36.3"))).errors(), "w1");
+        var upgrade = kha.plan(built.with(c -> c.kubernetes("1.36.3")));
+        blocks(upgrade.errors(), "w1");
+        assertEquals(ErrorCode.DRAIN_BLOCKED, Diagnostics.code(upgrade.diagnostics()));
         blocks(
                 kha.plan(built.with(c -> c.maintenance(m -> m.hostUpdate("now"))))
                         .errors(),

@@ -9,6 +9,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
 import io.kha.Endpoint;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.Hosts;
@@ -19,6 +20,7 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Wording;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.internal.util.Diagnostics;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -253,9 +255,10 @@ class KeptClusterTest {
     void membersAreNotReplacedWithoutAQuorum() {
         given(cluster);
         masters.subList(0, 2).forEach(master -> fleet.crash(host(master)));
-        refuses(
-                kha.plan(cluster.with(c -> c.masters(masters.subList(2, 5)).leaving(masters.subList(0, 2)))),
-                "etcd has no quorum");
+        var plan = kha.plan(cluster.with(c -> c.masters(masters.subList(2, 5)).leaving(masters.subList(0, 2))));
+        refuses(plan, "etcd has no quorum");
+        assertEquals(ErrorCode.ETCD_QUORUM, Diagnostics.code(plan.diagnostics()), plan.diagnostics()::toString);
+        assertEquals(ErrorCode.HOST_UNREACHABLE, Diagnostics.code(kha.plan(cluster).diagnostics()));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.kha.Backup;
 import io.kha.Cancellation;
 import io.kha.Cluster;
 import io.kha.ContainerRuntime;
+import io.kha.ErrorCode;
 import io.kha.Etcd;
 import io.kha.Gate;
 import io.kha.Host;
@@ -117,6 +118,7 @@ class RepairFirstTest {
         var outcome = kha.apply(Plan.read(plan.cluster(), plan.toJson()));
         var stopped = assertInstanceOf(Outcome.Cancelled.class, outcome, outcome::toString);
         assertEquals(plan.postponed().get(0), stopped.reason().orElseThrow());
+        assertEquals(ErrorCode.POSTPONED, stopped.diagnostics().get(0).code());
         assertInstanceOf(Outcome.Cancelled.class, kha.apply(stopped.remaining()));
     }
 

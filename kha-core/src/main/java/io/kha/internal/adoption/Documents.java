@@ -3,6 +3,7 @@ package io.kha.internal.adoption;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
@@ -39,7 +40,7 @@ public final class Documents {
     public static JsonNode object(Seen api, Read.Api read) {
         var answer = api.get(read);
         if (!answer.found() && answer.status() != 404) {
-            throw new UnknownRead(Fleet.API, read, UnknownRead.Why.UNANSWERED, "HTTP " + answer.status());
+            throw ErrorCodes.unanswered(read, answer.status(), "HTTP " + answer.status());
         }
         try {
             return answer.found() ? JSON.readTree(answer.body()) : JSON.missingNode();

@@ -1,6 +1,7 @@
 package io.kha.internal.bundle;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.shell.Sha256;
 import io.kha.internal.util.Shown;
@@ -72,7 +73,7 @@ public final class BundleFile implements AutoCloseable {
                     var file = Objects.requireNonNull(files.get(entry.sha256()));
                     try (var in = Files.newInputStream(file)) {
                         if (!copy(in, entry, zip)) {
-                            throw new KhaException(file + ", which is " + entry
+                            throw ErrorCode.CHECKSUM_MISMATCH.exception(file + ", which is " + entry
                                     + ", has changed since it was downloaded: delete it, and write the bundle again");
                         }
                     }
@@ -95,7 +96,7 @@ public final class BundleFile implements AutoCloseable {
      */
     public static BundleFile open(Path path) {
         if (!Files.isRegularFile(path)) {
-            throw new KhaException("the bundle " + path + (Files.exists(path) ? " is not a file" : " does not exist")
+            throw ErrorCode.LOCAL_IO.exception("the bundle " + path + (Files.exists(path) ? " is not a file" : " does not exist")
                     + ": write it on a machine with Internet, by `kha bundle` or Bundle.write, and copy it here");
         }
         try {
@@ -110,7 +111,7 @@ public final class BundleFile implements AutoCloseable {
             return new ZipFile(path.toFile());
         } catch (ZipException | EOFException e) {
             if (Files.size(path) == 0) {
-                throw new KhaException("the bundle " + path + " is empty: " + AGAIN, e);
+                throw ErrorCode.INVALID_FILE.exception("the bundle " + path + " is empty: " + AGAIN, e);
             }
             throw beginsAsBundle(path) ? damaged(path, "its end is missing or unreadable") : foreign(path);
         }
@@ -149,7 +150,7 @@ public final class BundleFile implements AutoCloseable {
             var root = Index.tree(bytes);
             int format = root.path("format").asInt();
             if (format > Index.FORMAT) {
-                throw new KhaException("the bundle " + path + " has the format " + format + ", but this kha reads only "
+                throw ErrorCode.INVALID_FILE.exception("the bundle " + path + " has the format " + format + ", but this kha reads only "
                         + Index.FORMAT + ": use the kha that wrote it, or delete it and write it with this one");
             }
             if (format != Index.FORMAT) {
@@ -178,15 +179,15 @@ public final class BundleFile implements AutoCloseable {
     }
 
     private static KhaException foreign(Path path) {
-        return new KhaException(path + " is not a bundle: name a file that `kha bundle` or Bundle.write has written");
+        return ErrorCode.INVALID_FILE.exception(path + " is not a bundle: name a file that `kha bundle` or Bundle.write has written");
     }
 
     private static KhaException damaged(Path path, String how) {
-        return new KhaException("the bundle " + path + " is cut off or damaged, " + how + ": " + AGAIN);
+        return ErrorCode.INVALID_FILE.exception("the bundle " + path + " is cut off or damaged, " + how + ": " + AGAIN);
     }
 
     private static KhaException unreadable(Path path, IOException e) {
-        return new KhaException(
+        return ErrorCode.LOCAL_IO.exception(
                 "the bundle " + path + " cannot be read (" + e.getMessage() + "): check its permissions, and its disk",
                 e);
     }
@@ -197,7 +198,7 @@ public final class BundleFile implements AutoCloseable {
 
     /** Throws one exception with all damages, if there are any. */
     void require(List<String> damages) {
-        Problems.requireNone("the bundle " + path + " is damaged; " + AGAIN, damages);
+        Problems.requireNone(ErrorCode.INVALID_FILE, "the bundle " + path + " is damaged; " + AGAIN, damages);
     }
 
     /**

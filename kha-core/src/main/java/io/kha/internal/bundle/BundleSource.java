@@ -1,6 +1,7 @@
 package io.kha.internal.bundle;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.download.DownloadCache;
 import io.kha.internal.download.Fetched;
@@ -48,7 +49,7 @@ public final class BundleSource implements ReleaseSource {
             var entry = bundle.index()
                     .find(Entry.Kind.MANIFEST, name, "")
                     .orElseThrow(() ->
-                            new KhaException("the bundle lacks this URL: name a new file as the bundle, and write it"));
+                            ErrorCode.DOWNLOAD_REFUSED.exception("the bundle lacks this URL: name a new file as the bundle, and write it"));
             var text = new String(bundle.bytes(entry, LARGEST_MANIFEST), StandardCharsets.UTF_8);
             return Optional.of(new GivenManifest(
                     url.toString(), text, GivenManifest.of(text).trouble()));
@@ -102,7 +103,7 @@ public final class BundleSource implements ReleaseSource {
                 .map(Entry::name)
                 .filter(name -> index.find(Entry.Kind.CHART, name, "").isEmpty())
                 .forEach(name -> problems.add("it lacks the chart " + name));
-        Problems.requireNone(
+        Problems.requireNone(ErrorCode.DOWNLOAD_REFUSED, 
                 "the bundle " + file
                         + " does not fit the definition; name a new file in downloads.bundle, and write it on a machine with Internet",
                 problems);

@@ -4,6 +4,7 @@ import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.DownloadFailedException;
 import io.kha.Downloads;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.internal.download.ImageCache;
@@ -50,7 +51,7 @@ public final class Gathering {
     final DownloadedPrograms programs;
 
     final List<String> problems = new ArrayList<>();
-    private final List<DownloadFailedException> passing = new ArrayList<>();
+    private final List<KhaException> passing = new ArrayList<>();
     final List<Problem> warnings = new ArrayList<>();
     final Set<Entry> entries = new LinkedHashSet<>();
     private final Map<String, Path> files = new HashMap<>();
@@ -169,7 +170,7 @@ public final class Gathering {
 
     private void requireNoProblems() {
         try {
-            Problems.requireNone("no bundle was written", problems);
+            Problems.requireNone(ErrorCode.DOWNLOAD_REFUSED, "no bundle was written", problems);
         } catch (KhaException e) {
             throw passing.size() < problems.size()
                     ? e
@@ -181,8 +182,8 @@ public final class Gathering {
         try {
             part.get();
         } catch (KhaException e) {
-            if (e instanceof DownloadFailedException failed) {
-                passing.add(failed);
+            if (e.retryable()) {
+                passing.add(e);
             }
             problems.add(String.valueOf(e.getMessage()));
         }
@@ -270,7 +271,7 @@ public final class Gathering {
         var candidates = wishes.helm().isPresent() ? List.of(wishes.helm().get()) : forHosts(Artifact.HELM);
         var helm = LocalProgram.first(candidates, folder, "version").map(LocalHelm::new);
         if (helm.isEmpty() && (wishes.helm().isPresent() || !needs.charts().isEmpty())) {
-            throw new KhaException(
+            throw ErrorCode.MISSING_DEPENDENCY.exception(
                     wishes.helm().map(given -> Shown.plain(given.toString())).orElse("the Helm for the masters")
                             + " does not run on this machine, and the charts need a Helm here: name one with "
                             + Remedy.BUNDLE_HELM.in(cluster));

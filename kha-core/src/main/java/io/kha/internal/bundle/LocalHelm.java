@@ -2,6 +2,7 @@ package io.kha.internal.bundle;
 
 import io.kha.Chart;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.download.Network;
@@ -39,7 +40,7 @@ record LocalHelm(LocalProgram helm) {
             var listed = helm.run(Lists.concat(List.of("repo", "update"), remote.update()), network.environment());
             if (!Files.exists(access.resolve("cache/" + RepositoryFiles.NAME + "-index.yaml"))) { // Helm 3 ends with 0
                 var why = listed.text().replaceFirst("(?s).*?\\):\\s+(.*?)\\n.*", "$1");
-                throw new KhaException("cannot read the repository " + chart.repository() + " (" + Shown.plain(why)
+                throw ErrorCode.DOWNLOAD_REFUSED.exception("cannot read the repository " + chart.repository() + " (" + Shown.plain(why)
                         + "): check its address, and the chart's login and ca");
             }
         }
@@ -48,7 +49,7 @@ record LocalHelm(LocalProgram helm) {
             return files.filter(file -> said.ok())
                     .findFirst()
                     .orElseThrow(
-                            () -> new KhaException("cannot download the chart " + Entry.name(chart) + " (" + said.text()
+                            () -> ErrorCode.DOWNLOAD_REFUSED.exception("cannot download the chart " + Entry.name(chart) + " (" + said.text()
                                     + "): check its name, version and login, and whether this machine needs a proxy"));
         }
     }
@@ -72,11 +73,11 @@ record LocalHelm(LocalProgram helm) {
                 "--skip-tests",
                 "--values=" + values));
         if (!said.ok()) {
-            throw new KhaException(Redactor.of(cluster).output(said.text()));
+            throw ErrorCode.ADDON_PROBLEM.exception(Redactor.of(cluster).output(said.text()));
         }
         var objects = GivenManifest.of("kind: List\n---\n" + said.text()); // a chart may give no object
         if (!objects.trouble().isEmpty()) {
-            throw new KhaException(objects.trouble());
+            throw ErrorCode.ADDON_PROBLEM.exception(objects.trouble());
         }
         return ManifestImages.in(objects.text());
     }

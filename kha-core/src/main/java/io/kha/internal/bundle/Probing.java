@@ -1,6 +1,7 @@
 package io.kha.internal.bundle;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.internal.download.Watcher;
@@ -79,7 +80,7 @@ public final class Probing {
                 .filter(its -> !its.equals(machine))
                 .findFirst();
         if (other.isPresent()) {
-            throw new KhaException(file.id() + " has a program for " + other.get() + ", not for " + machine
+            throw ErrorCode.INVALID_FILE.exception(file.id() + " has a program for " + other.get() + ", not for " + machine
                     + ": check that the mirror has the original file");
         }
     }

@@ -1,6 +1,6 @@
 package io.kha.internal.bundle;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 final class Problems {
     private Problems() {}
 
-    static void requireNone(String head, List<String> problems) {
+    static void requireNone(ErrorCode code, String head, List<String> problems) {
         if (!problems.isEmpty()) {
-            throw new KhaException(problems.stream()
+            throw code.exception(problems.stream()
                     .map(problem -> "\n  - " + problem.replace("\n", "\n    "))
                     .distinct()
                     .collect(Collectors.joining("", head + ":", "")));

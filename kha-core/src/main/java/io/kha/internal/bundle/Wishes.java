@@ -1,5 +1,6 @@
 package io.kha.internal.bundle;
 
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.KhaException;
 import io.kha.internal.releases.Artifacts;
@@ -43,6 +44,6 @@ public record Wishes(
         helm.filter(path -> !Files.isRegularFile(path))
                 .ifPresent(path -> problems.add(
                         Shown.quoted(path.toString()) + " is not a file: give the path of the program helm"));
-        Problems.requireNone(head, problems);
+        Problems.requireNone(ErrorCode.INVALID_CALL, head, problems);
     }
 }

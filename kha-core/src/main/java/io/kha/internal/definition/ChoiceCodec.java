@@ -1,6 +1,6 @@
 package io.kha.internal.definition;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -143,7 +143,7 @@ final class ChoiceCodec<T> implements Codec<T> {
         return kinds.stream()
                 .flatMap(kind -> kind.write(value, where, references).stream())
                 .findFirst()
-                .orElseThrow(() -> new KhaException(where + " is a "
+                .orElseThrow(() -> ErrorCode.UNSUPPORTED.exception(where + " is a "
                         + value.getClass().getName() + ", but a definition can only have the kinds that kha provides"));
     }
 

@@ -1,6 +1,6 @@
 package io.kha.internal.definition;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Secret;
 import io.kha.internal.model.UnreadSecrets;
 import io.kha.internal.pki.DerText;
@@ -257,7 +257,7 @@ record ContentCodec<T>(
         }
         var reference = references.of(where, value);
         if (reference == null || reference.size() != 1 || !KINDS.keySet().containsAll(reference.keySet())) {
-            throw new KhaException(
+            throw ErrorCode.UNSUPPORTED.exception(
                     where + " is a secret, which cannot be written into a definition. Name the file, the environment"
                             + " variable or the secret that has the key:"
                             + " Definition.toYaml(cluster, where -> Map.of(\"file\", where)), or \"env\" or \"secret\"");

@@ -1,8 +1,8 @@
 package io.kha.internal.definition;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.SshLogin;
@@ -127,7 +127,7 @@ public final class DefinitionText {
 
     private static String withoutKeys(String text) {
         if (SecretRule.hasPrivateKey(text)) {
-            throw new KhaException("a flag or field of the cluster has a private key, which cannot be written into a"
+            throw ErrorCode.UNSUPPORTED.exception("a flag or field of the cluster has a private key, which cannot be written into a"
                     + " definition: give the program a file with the key");
         }
         return text;

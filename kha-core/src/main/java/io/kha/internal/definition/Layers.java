@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
@@ -36,17 +37,17 @@ final class Layers {
         }
         var given = GivenFile.read(file, LARGEST);
         if (!given.trouble().isEmpty()) {
-            throw new KhaException("the definition cannot be read: " + given.trouble());
+            throw ErrorCode.LOCAL_IO.exception("the definition cannot be read: " + given.trouble());
         }
         var garbled = GivenText.trouble(given.bytes());
         if (garbled.isPresent()) {
-            throw new KhaException(file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
+            throw ErrorCode.INVALID_DEFINITION.exception(file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
         }
         if (!begun.add(real)) {
-            throw new KhaException(file + " would extend itself");
+            throw ErrorCode.INVALID_DEFINITION.exception(file + " would extend itself");
         }
         if (begun.size() > MOST) {
-            throw new KhaException("a definition can have at most " + MOST + " files");
+            throw ErrorCode.INVALID_DEFINITION.exception("a definition can have at most " + MOST + " files");
         }
         add(new Layer(file), GivenText.of(given.bytes()));
         ended.add(real);

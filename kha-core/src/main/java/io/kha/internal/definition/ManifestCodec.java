@@ -2,6 +2,7 @@ package io.kha.internal.definition;
 
 import io.kha.CloudProvider;
 import io.kha.Cni;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.internal.userfiles.GivenManifest;
@@ -111,7 +112,7 @@ record ManifestCodec<T>(
             return NormalForm.WITHHELD;
         }
         if (secret.isPresent()) {
-            throw new KhaException(where + " cannot be written: " + secret.get()
+            throw ErrorCode.UNSUPPORTED.exception(where + " cannot be written: " + secret.get()
                     + ": put the manifest into a file, and give that file to " + setter);
         }
         return given.text();

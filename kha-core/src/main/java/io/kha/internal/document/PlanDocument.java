@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Highlight;
 import io.kha.KhaException;
 import io.kha.PlannedStep;
@@ -61,7 +63,7 @@ public record PlanDocument(
         List<Map<String, String>> destroys,
         int executions,
         Set<String> absent,
-        List<Problem> problems,
+        List<Coded> problems,
         List<PlannedStep> steps) {
     /** The format of new plans. */
     public static final int FORMAT = 4;
@@ -88,6 +90,19 @@ public record PlanDocument(
 
         public Highlight read() {
             return Highlight.of(kind, subject, before, after, hosts, text);
+        }
+    }
+
+    /** The fields of a problem. Earlier versions wrote neither of the last two. */
+    public record Coded(
+            Problem.Severity severity, String where, String what, String remedy, String code, boolean retryable) {
+        public static Coded of(Diagnostic it) {
+            var code = it.code();
+            return new Coded(it.severity(), it.where(), it.what(), it.remedy(), code.id(), code.retryable());
+        }
+
+        public Diagnostic read() {
+            return Diagnostic.of(ErrorCode.of(code), new Problem(severity, where, what, remedy));
         }
     }
 
@@ -139,6 +154,9 @@ public record PlanDocument(
                     : SimilarSteps.shortened(steps);
             tree.putPOJO("destroys", destroys).putPOJO("steps", written); // a tree of them would be ten times as large
             lacking(format).fieldNames().forEachRemaining(tree::remove);
+            if (format < 4) {
+                tree.path("problems").forEach(it -> ((ObjectNode) it).remove(List.of("code", "retryable")));
+            }
             if (addresses.isEmpty()) {
                 tree.remove("addresses");
             }
@@ -165,7 +183,7 @@ public record PlanDocument(
         int limit = (int) Math.min(Runtime.getRuntime().maxMemory() / 6, 1 << 30) >> 20 << 20;
         var given = GivenFile.read(file, limit).asText(file);
         if (!given.trouble().isEmpty()) {
-            throw new KhaException("the plan's file cannot be read: " + given.trouble()
+            throw ErrorCode.LOCAL_IO.exception("the plan's file cannot be read: " + given.trouble()
                     + (file.toFile().length() > limit ? MORE_HEAP : ""));
         }
         return GivenText.of(given.bytes());
@@ -182,25 +200,25 @@ public record PlanDocument(
         try {
             var text = GivenText.unmarked(Objects.requireNonNull(json, "json"));
             if (text.isBlank() || GivenText.isWebPage(text)) {
-                throw new KhaException(
+                throw ErrorCode.INVALID_FILE.exception(
                         "the text is not a saved plan, but " + (text.isBlank() ? "empty" : "a web page") + remedy);
             }
             if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
-                throw new KhaException(TOO_LARGE);
+                throw ErrorCode.INVALID_FILE.exception(TOO_LARGE);
             }
             var tree = JSON.readTree(text);
             var format = tree.path("format");
             if (!format.isInt()) {
-                throw new KhaException("the text is not a saved plan: \"format\" is missing; save a plan with " + save);
+                throw ErrorCode.INVALID_FILE.exception("the text is not a saved plan: \"format\" is missing; save a plan with " + save);
             }
             if (format.asInt() < 1 || format.asInt() > FORMAT) {
-                throw new KhaException("the plan has format " + format.asInt()
+                throw ErrorCode.INVALID_FILE.exception("the plan has format " + format.asInt()
                         + ", but this version of kha reads formats 1 to " + FORMAT + ": plan again with this version");
             }
             whole(tree, "", remedy);
             for (var field : lacking(format.asInt()).properties()) {
                 if (((ObjectNode) tree).replace(field.getKey(), field.getValue()) != null) {
-                    throw new KhaException("the plan cannot be read: format " + format + " does not have the field \""
+                    throw ErrorCode.INVALID_FILE.exception("the plan cannot be read: format " + format + " does not have the field \""
                             + field.getKey() + "\"" + remedy);
                 }
             }
@@ -210,10 +228,15 @@ public record PlanDocument(
             if (tree.get("origin") instanceof ObjectNode origin) {
                 origin.putIfAbsent("agenda", JSON.valueToTree(Agenda.AS_IN_RECIPE));
             }
+            for (var problem : tree.path("problems")) {
+                if (problem instanceof ObjectNode fields && !fields.has("code")) {
+                    fields.put("code", ErrorCode.UNKNOWN.id()).put("retryable", false);
+                }
+            }
             var document = JSON.treeToValue(tree, PlanDocument.class);
             document.eachOnce(remedy);
             if (!document.destroys.equals(destroys(document.steps))) {
-                throw new KhaException(
+                throw ErrorCode.INVALID_FILE.exception(
                         "the plan cannot be read: \"destroys\" does not list what the steps destroy" + remedy);
             }
             return document.format == 1
@@ -222,7 +245,7 @@ public record PlanDocument(
                             document.steps, Runtime.getRuntime().maxMemory() / 16, remedy));
         } catch (JsonProcessingException e) {
             var at = e.getLocation();
-            throw new KhaException(
+            throw ErrorCode.INVALID_FILE.exception(
                     "the plan cannot be read"
                             + (at == null || at.getLineNr() < 1 ? "" : " (line " + at.getLineNr() + ")") + ": "
                             + (e instanceof JsonEOFException ? "the text is cut off" : e.getOriginalMessage()) + remedy,
@@ -235,7 +258,7 @@ public record PlanDocument(
     /** Fails if anything in a plan is null. Jackson only checks fields, not the content of lists and maps. */
     private static void whole(JsonNode node, String at, String remedy) {
         if (node.isNull()) {
-            throw new KhaException("the plan cannot be read: " + Shown.plain(at) + " is null" + remedy);
+            throw ErrorCode.INVALID_FILE.exception("the plan cannot be read: " + Shown.plain(at) + " is null" + remedy);
         }
         node.properties().forEach(field -> whole(field.getValue(), at + "/" + field.getKey(), remedy));
         for (int i = 0; node.isArray() && i < node.size(); i++) {
@@ -248,7 +271,7 @@ public record PlanDocument(
         var places = new HashSet<List<String>>();
         for (var step : steps) {
             if (!places.add(List.of(step.id(), step.host()))) {
-                throw new KhaException("the plan cannot be read: the step " + Shown.quoted(step.id()) + " on "
+                throw ErrorCode.INVALID_FILE.exception("the plan cannot be read: the step " + Shown.quoted(step.id()) + " on "
                         + Shown.quoted(step.host()) + " appears twice" + remedy);
             }
         }

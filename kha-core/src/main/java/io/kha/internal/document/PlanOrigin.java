@@ -32,7 +32,7 @@ public record PlanOrigin(String kha, String definition, List<String> job, List<S
         return (Plan) call(plan, "withOrigin", this);
     }
 
-    private static Object call(Plan plan, String name, Object... arguments) {
+    static Object call(Plan plan, String name, Object... arguments) {
         try {
             var method = Plan.class.getDeclaredMethod(
                     name, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));

@@ -1,5 +1,6 @@
 package io.kha.internal.document;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.PlannedStep;
 import io.kha.internal.util.Shown;
@@ -70,7 +71,7 @@ final class SimilarSteps {
             var whole = whole(step, diffs, remedy);
             lines += whole.diff().size();
             if (lines > most) {
-                throw new KhaException(PlanDocument.TOO_LARGE);
+                throw ErrorCode.INVALID_FILE.exception(PlanDocument.TOO_LARGE);
             }
             diffs.put(List.of(step.id(), step.host()), whole.diff());
             all.add(whole);
@@ -100,7 +101,7 @@ final class SimilarSteps {
     }
 
     private static KhaException damaged(PlannedStep step, String remedy) {
-        return new KhaException("the plan cannot be read: the diff of " + Shown.quoted(step.id()) + " on "
+        return ErrorCode.INVALID_FILE.exception("the plan cannot be read: the diff of " + Shown.quoted(step.id()) + " on "
                 + Shown.quoted(step.host()) + " refers to lines that the plan does not have" + remedy);
     }
 

@@ -1,6 +1,6 @@
 package io.kha.internal.download;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.util.Shown;
 import java.net.URI;
 import java.util.Locale;
@@ -18,7 +18,7 @@ final class Addresses {
 
     static URI require(URI address) {
         if (!isValid(address)) {
-            throw new KhaException(Shown.quoted(address.toString())
+            throw ErrorCode.INVALID_DEFINITION.exception(Shown.quoted(address.toString())
                     + " is not an address that kha can use: give http:// or https:// and a host, without a login");
         }
         return address;

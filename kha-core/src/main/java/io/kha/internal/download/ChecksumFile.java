@@ -1,6 +1,6 @@
 package io.kha.internal.download;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,12 +51,12 @@ final class ChecksumFile {
             }
         }
         if (!any) {
-            throw new KhaException(where + " is not a file of SHA-256 checksums; "
+            throw ErrorCode.INVALID_FILE.exception(where + " is not a file of SHA-256 checksums; "
                     + (lines.isEmpty() ? "it is empty" : "it begins with " + Shown.quoted(lines.get(0)))
                     + ": check the address, and whether a proxy or a login page answers in its place");
         }
         if (found.size() != 1) {
-            throw new KhaException(where + " has " + (found.isEmpty() ? "no checksum" : "different checksums") + " for "
+            throw ErrorCode.INVALID_FILE.exception(where + " has " + (found.isEmpty() ? "no checksum" : "different checksums") + " for "
                     + Shown.plain(name) + ": check that this release has the file, or pin its digest");
         }
         return found.first();

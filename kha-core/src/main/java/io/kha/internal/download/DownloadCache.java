@@ -1,5 +1,6 @@
 package io.kha.internal.download;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.util.TextDigest;
 import java.io.IOException;
@@ -199,10 +200,10 @@ public final class DownloadCache {
         }
         var address = Addresses.shown(wanted.address());
         if (head.contains("<html") || head.contains("<!doctype html")) {
-            return new KhaException(address + " gives a web page instead of the file: check the address, and whether a"
+            return ErrorCode.DOWNLOAD_REFUSED.exception(address + " gives a web page instead of the file: check the address, and whether a"
                     + " proxy or a login page answers in its place");
         }
-        return new KhaException(address + " has the SHA-256 " + found + ", but "
+        return ErrorCode.CHECKSUM_MISMATCH.exception(address + " has the SHA-256 " + found + ", but "
                 + wanted.checksums()
                         .map(list -> Addresses.shown(list) + " says ")
                         .orElse("the pinned one is ")

@@ -1,5 +1,6 @@
 package io.kha.internal.download;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.util.TextDigest;
 import java.io.IOException;
@@ -123,7 +124,7 @@ public final class ImageCache {
                 message.append(failures[i].getMessage());
             }
             if (!again || round == Network.ATTEMPTS) {
-                throw new KhaException(message.toString());
+                throw new KhaException(again ? ErrorCode.DOWNLOAD_FAILED : ErrorCode.DOWNLOAD_REFUSED, message.toString());
             }
             Stop.pause(network.pauseAfter(round), watcher);
         }

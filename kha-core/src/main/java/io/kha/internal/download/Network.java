@@ -1,8 +1,8 @@
 package io.kha.internal.download;
 
 import inet.ipaddr.IPAddressString;
+import io.kha.ErrorCode;
 import io.kha.HttpProxy;
-import io.kha.KhaException;
 import io.kha.RegistryLogin;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.Urls;
@@ -103,7 +103,7 @@ public record Network(
         try {
             return Addresses.require(new URI(proxy.url()));
         } catch (URISyntaxException e) { // its message could show a password
-            throw new KhaException(Shown.quoted(proxy.url())
+            throw ErrorCode.INVALID_DEFINITION.exception(Shown.quoted(proxy.url())
                     + " is not the address of a proxy: give one such as http://proxy.example.org:3128");
         }
     }

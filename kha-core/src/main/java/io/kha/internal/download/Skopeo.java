@@ -1,6 +1,6 @@
 package io.kha.internal.download;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
@@ -146,7 +146,7 @@ final class Skopeo {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new KhaException(
+            throw ErrorCode.MISSING_DEPENDENCY.exception(
                     "kha pulls images with the program skopeo, which cannot be started (" + e.getMessage()
                             + "): install skopeo 1.6 or later on this machine, for example with `apt-get install"
                             + " skopeo`, `dnf install skopeo` or `brew install skopeo`",

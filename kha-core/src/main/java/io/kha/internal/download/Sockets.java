@@ -1,6 +1,6 @@
 package io.kha.internal.download;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.util.BulkStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -100,7 +100,7 @@ final class Sockets {
             context.init(null, trust.getTrustManagers(), null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
-            throw new KhaException(
+            throw ErrorCode.INVALID_FILE.exception(
                     "cannot read the authorities for downloads (" + e.getMessage() + "): give certificates in PEM", e);
         }
     }

@@ -1,6 +1,6 @@
 package io.kha.internal.download;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import java.time.Duration;
 
 /** Ends a download that was cancelled, or whose thread was interrupted. */
@@ -19,7 +19,7 @@ final class Stop {
             throw new InterruptedException("the download was interrupted");
         }
         if (watcher.isCancelled()) {
-            throw new KhaException("the download was cancelled: run the same call again to continue it");
+            throw ErrorCode.CANCELLED.exception("the download was cancelled: run the same call again to continue it");
         }
     }
 

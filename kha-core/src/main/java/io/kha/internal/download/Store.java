@@ -1,5 +1,6 @@
 package io.kha.internal.download;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.TextDigest;
@@ -82,7 +83,7 @@ final class Store {
 
     KhaException unusable(String what, IOException e) throws InterruptedException {
         Stop.check(watcher); // an interrupt closes files
-        return new KhaException(
+        return ErrorCode.LOCAL_IO.exception(
                 "cannot store " + what + " in the cache " + top + " (" + Disk.reason(e)
                         + "): make sure that the folder has room and can be written, or "
                         + Remedy.OTHER_CACHE.in(watcher.wording()),

@@ -1,5 +1,6 @@
 package io.kha.internal.download;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public final class Tar {
             file.reset();
             for (var other : OTHERS.entrySet()) {
                 if (head.startsWith(other.getKey())) {
-                    throw new KhaException(path + " has a compression that kha cannot read: unpack the file with `"
+                    throw ErrorCode.INVALID_FILE.exception(path + " has a compression that kha cannot read: unpack the file with `"
                             + other.getValue() + " " + path + "`, and use the unpacked file");
                 }
             }

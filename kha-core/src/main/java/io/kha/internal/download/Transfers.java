@@ -1,7 +1,7 @@
 package io.kha.internal.download;
 
 import io.kha.DownloadFailedException;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.util.HttpAnswer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -154,7 +154,7 @@ public final class Transfers {
         Stop.check(watcher);
         if (!e.isPassing() || attempt == Network.ATTEMPTS) {
             var message = "cannot download " + Addresses.shown(address) + ": " + e.getMessage();
-            throw e.isPassing() ? new DownloadFailedException(message, e) : new KhaException(message, e);
+            throw e.isPassing() ? new DownloadFailedException(message, e) : ErrorCode.DOWNLOAD_REFUSED.exception(message, e);
         }
         LOG.debug("attempt {} at {}: {}", attempt, Addresses.shown(address), e.getMessage());
         var pause = network.pauseAfter(attempt);

@@ -1,5 +1,6 @@
 package io.kha.internal.download;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.util.Shown;
 import java.io.EOFException;
@@ -50,7 +51,7 @@ final class Unpacking {
             }
         }
         if (entries == 0) {
-            throw new KhaException(archive + " is empty, or is not a tar archive: check that it is the right file");
+            throw ErrorCode.INVALID_FILE.exception(archive + " is empty, or is not a tar archive: check that it is the right file");
         }
         for (var link : links.entrySet()) {
             var file = link.getValue();
@@ -137,7 +138,7 @@ final class Unpacking {
     }
 
     private KhaException damaged(IOException e) {
-        return new KhaException(
+        return ErrorCode.INVALID_FILE.exception(
                 archive + " is not a whole tar archive ("
                         + (e instanceof EOFException ? "the file is cut off" : Shown.plain("" + e.getMessage()))
                         + "): check that it is the right file, or get it again",
@@ -145,12 +146,12 @@ final class Unpacking {
     }
 
     private KhaException refused(String what) {
-        return new KhaException(
+        return ErrorCode.INVALID_FILE.exception(
                 archive + " has " + what + "; kha does not unpack it: use an archive without this entry");
     }
 
     private KhaException tooLarge(String limit) {
-        return new KhaException(archive + " unpacks to more than the limit of " + limit
+        return ErrorCode.INVALID_FILE.exception(archive + " unpacks to more than the limit of " + limit
                 + ": check that it is the right file, or use an archive with only the programs");
     }
 }

@@ -6,6 +6,7 @@ import io.kha.ClusterStatus;
 import io.kha.Drill;
 import io.kha.DrillAct;
 import io.kha.DrillReport;
+import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.Health;
 import io.kha.Host;
@@ -62,14 +63,14 @@ public final class DrillRun {
     public static Report requireHealthy(DrillTarget target) throws InterruptedException {
         for (var host : target.cluster().outForRepair()) {
             if (Where.mastersAndEtcd(target.cluster()).contains(host)) {
-                throw new KhaException(host
+                throw ErrorCode.UNFINISHED_WORK.exception(host
                         + " is out for repair, so nothing was stopped: a drill needs all masters and members of etcd");
             }
         }
         var report = target.verify();
         if (!report.healthy()) {
-            throw new KhaException(target.cluster().name() + " is not healthy, so nothing was stopped:"
-                    + errors(report).map(finding -> "\n  - " + finding).collect(Collectors.joining()));
+            throw new KhaException(report.diagnostics(), target.cluster().name() + " is not healthy, so nothing was stopped:"
+                    + errors(report).map(finding -> "\n  - " + finding).collect(Collectors.joining()), null);
         }
         return report;
     }
@@ -187,7 +188,7 @@ public final class DrillRun {
                 .filter(last -> !last.leader(component).known())
                 .map(last -> String.join("; ", last.unknown()))
                 .orElse("");
-        return new KhaException(
+        return ErrorCode.CONTROL_PLANE_PROBLEM.exception(
                 unknown.isEmpty()
                         ? "no host leads " + component + ", so nothing was stopped"
                         : "kha cannot tell which host leads " + component + ", so nothing was stopped: " + unknown);
@@ -199,7 +200,7 @@ public final class DrillRun {
                 .filter(each -> each.name().equals(from))
                 .findFirst()
                 .orElseThrow(
-                        () -> new KhaException("the leader of " + what.component() + " runs on " + Shown.quoted(from)
+                        () -> ErrorCode.CONTROL_PLANE_PROBLEM.exception("the leader of " + what.component() + " runs on " + Shown.quoted(from)
                                 + ", which is no host of the cluster's definition, so nothing was stopped"));
         listener.accept(part + ": stopping " + (what.name().isEmpty() ? "the host" : what.name() + " on") + " " + from);
         switches.stop(host, what);

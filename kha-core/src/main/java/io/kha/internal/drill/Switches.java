@@ -1,6 +1,7 @@
 package io.kha.internal.drill;
 
 import io.kha.Drill;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Leader;
@@ -75,7 +76,7 @@ final class Switches {
         try {
             target.execute(each.host(), run("keep", each.what()));
         } catch (TransportException e) {
-            throw new KhaException(
+            throw ErrorCode.OPERATION_FAILED.exception(
                     each.host().name() + " was not reached in time and starts "
                             + each.what().name() + " by itself: " + e.getMessage(),
                     e);
@@ -125,7 +126,7 @@ final class Switches {
                 throw e;
             } catch (Exception e) {
                 if (!on || turn == TURNS) { // a host that stays off is worse than one that is not switched off
-                    throw new KhaException(
+                    throw ErrorCode.OPERATION_FAILED.exception(
                             host.name() + " could not be switched " + (on ? "on, so do that by hand: " : "off: ") + e,
                             e);
                 }

@@ -45,7 +45,7 @@ final class AbsenceProblems {
                 facts.refuses(host) ? AGAIN : job.silentAdvice(host, cluster, Remedies.canLeave(host, cluster, facts));
         var error = Problem.error(host.name(), silence + lostLogin(host), facts.remedy(host) + instead);
         errors.put(error, host);
-        return Optional.of(error);
+        return Optional.of(facts.coded(facts.trouble(host).code(), error));
     }
 
     /** A likely reason why a host cannot be reached any more. */

@@ -36,7 +36,7 @@ record AbsentHosts(Cluster cluster, Graph graph, Facts facts, Set<String> accept
             } else if (host.equals(Fleet.API) ? !api : silence != null && isAccepted(host)) {
                 schedule.skip(node);
             } else if (silence != null && !host.equals(Fleet.API)) {
-                failure.silent(node, host, silence, facts);
+                failure.silent(node, host, silence);
             }
         }
     }

@@ -12,11 +12,13 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
+import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.engine.OwnerCheck.Foreign;
 import io.kha.internal.handover.Handover;
 import io.kha.internal.step.HealthPart;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
@@ -125,17 +127,18 @@ public final class Engine implements AutoCloseable {
             boolean records = given.format() < 3 ? !given.isEmpty() : given.updatesHistory();
             plan = PlanOrigin.of(fresh)
                     .on(given)
-                    .with(fresh.steps(), fresh.problems(), fresh.executions())
+                    .with(fresh.steps(), List.of(), fresh.executions())
                     .withRevision(given.revision(), records && overtaken.isEmpty());
+            plan = PlanCodes.adding(plan, fresh.diagnostics());
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
                             why -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
                     .or(() -> SavedPlanCheck.stale(given, fresh, planner, () -> highlights(job, planner, facts, true)))
                     .or(() -> job.needless(given, fresh, fleet));
             if (stale.isPresent()) {
-                var failure = stale.get();
+                var failure = stale.get().failure();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));
-                return new Outcome.Failed(failure, 0, given);
+                return new Outcome.Failed(failure, 0, PlanCodes.ended(given, stale.get().diagnostics()));
             }
         }
         if (plan.isEmpty() && !plan.postponed().isEmpty()) {
@@ -178,8 +181,8 @@ public final class Engine implements AutoCloseable {
     public void carryOut(Cluster cluster, Job job, String otherwise) throws InterruptedException {
         var plan = plan(cluster, job);
         if (!plan.errors().isEmpty()) {
-            throw new KhaException(otherwise + ": "
-                    + plan.errors().stream().map(Object::toString).collect(Collectors.joining("; ")));
+            var errors = plan.errors().stream().map(Object::toString).collect(Collectors.joining("; "));
+            throw new KhaException(Diagnostics.errors(plan.diagnostics()), otherwise + ": " + errors, null);
         }
         apply(plan, job, "", event -> {}, () -> {}, Cancellation.create()).orThrow();
     }

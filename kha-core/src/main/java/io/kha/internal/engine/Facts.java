@@ -1,6 +1,8 @@
 package io.kha.internal.engine;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -12,6 +14,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -39,12 +42,16 @@ final class Facts {
         TransportException.@Nullable Kind kind;
 
         @Nullable
+        KhaException trouble;
+
+        @Nullable
         Problem leftOut;
     }
 
     private final Map<Host, OfHost> hosts = new LinkedHashMap<>();
     private final Map<String, FileState> longFiles = new HashMap<>();
     final Map<Object, Map.Entry<Object, Object>> parsed = new HashMap<>();
+    private final Map<Problem, ErrorCode> codes = new HashMap<>();
     private final ReadErrors readErrors = new ReadErrors();
     private final Supplier<Instant> clock;
     private final Redactor redactor;
@@ -109,23 +116,44 @@ final class Facts {
     }
 
     /** Notes that a host does not answer. */
-    void silent(Host host, String why) {
+    void silent(Host host, ErrorCode code, String why) {
         var facts = of(host);
         facts.silent = redactor.masked(why);
         facts.kind = null;
+        facts.trouble = code.exception(facts.silent);
     }
 
     /** Notes that a host does not answer, or refuses this user. */
-    void silent(Host host, Throwable trouble) {
+    void silent(Host host, TransportException trouble) {
         var message = String.valueOf(trouble.getMessage());
         var named = host.name() + ": "; // who shows it names the host
-        silent(host, message.startsWith(named) ? message.substring(named.length()) : message);
-        of(host).kind = trouble instanceof TransportException t ? t.kind() : null;
+        var why = message.startsWith(named) ? message.substring(named.length()) : message;
+        silent(host, trouble.code(), why);
+        of(host).kind = trouble.kind();
+        var masked = redactor.masked(why);
+        of(host).trouble = masked.equals(why) ? trouble : new TransportException(trouble.kind(), host.name(), masked);
+    }
+
+    /** The {@link #silence} as an exception. */
+    KhaException trouble(Host host) {
+        return Objects.requireNonNullElseGet(of(host).trouble, () -> ErrorCode.INVALID_RECIPE.exception("not asked yet"));
+    }
+
+    /** Notes a problem's code, unless it has one. */
+    Problem coded(ErrorCode code, Problem problem) {
+        codes.putIfAbsent(problem, code);
+        return problem;
+    }
+
+    ErrorCode code(Problem problem, ErrorCode otherwise) {
+        return codes.getOrDefault(problem, otherwise);
     }
 
     /** Treats a host that answers like one that does not. It is neither asked nor locked again. */
     void leaveOut(Host host, Problem warning) {
-        silent(host, warning.what());
+        // Only a host of another cluster is left out with an error.
+        var code = warning.severity() == Problem.Severity.ERROR ? ErrorCode.OTHER_CLUSTER : ErrorCode.HOST_LEFT_OUT;
+        silent(host, code, coded(code, warning).what());
         of(host).leftOut = warning;
     }
 
@@ -174,7 +202,7 @@ final class Facts {
         var facts = of(host);
         var answer = facts.answers.get(read);
         if (facts.silent != null) {
-            throw new UnknownRead(host, read, UnknownRead.Why.UNREACHABLE);
+            throw new UnknownRead(host, read, UnknownRead.Why.UNREACHABLE, "", trouble(host));
         }
         if (answer == null) {
             throw new UnknownRead(host, read, UnknownRead.Why.UNASKED);

@@ -1,11 +1,16 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Failure;
 import io.kha.Host;
+import io.kha.Outcome;
+import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Refusal;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -17,35 +22,32 @@ import org.jspecify.annotations.Nullable;
 /** The first failure of a run, which ends it. Its text contains no secret of the definition, and none that the run has sent. Later failures are ignored. */
 final class FirstFailure {
     private final Consumer<Event> listener;
+    private final Facts facts;
     private final Redactor redactor;
     private final Wording wording;
 
     @Nullable
-    private volatile Failure failure;
+    private volatile Refusal failure;
 
     /** Whether the failure is that the API does not answer. */
     private boolean silentApi;
 
-    FirstFailure(Consumer<Event> listener, Redactor redactor, Wording wording) {
+    FirstFailure(Consumer<Event> listener, Facts facts, Wording wording) {
         this.wording = wording;
-        this.redactor = redactor;
+        this.facts = facts;
+        this.redactor = facts.redactor();
         this.listener = listener;
     }
 
     /** The failure at the end of a run; null if there is none. If the API does not answer, the masters' logs may tell why. */
     @Nullable
-    Failure explained(Cluster cluster, Facts facts, Survey survey) throws InterruptedException {
+    Refusal explained(Cluster cluster, Survey survey) throws InterruptedException {
         var first = failure;
         var cause = first != null && silentApi ? SilentApi.cause(cluster, facts, survey) : "";
         return first == null || cause.isEmpty()
                 ? first
-                : new Failure(
-                        first.host(),
-                        first.step(),
-                        first.operation(),
-                        first.exit(),
-                        first.said() + "\n" + clean(cause),
-                        Remedies.of(cause));
+                : first.worded(
+                        ErrorCode.CONTROL_PLANE_PROBLEM, first.failure().said() + "\n" + clean(cause), Remedies.of(cause));
     }
 
     /** Whether there is no failure. Thread-safe. */
@@ -64,7 +66,11 @@ final class FirstFailure {
     }
 
     void refused(Graph.Node node, Decision.Refused r) {
-        of(node, "", r.where() + ": " + r.what(), r.remedy());
+        var usual = r.where().equals(Outcome.Cancelled.POSTPONED)
+                ? ErrorCode.POSTPONED
+                : ErrorCodes.ofStep(node.step().id());
+        var code = facts.code(Problem.error(r.where(), r.what(), r.remedy()), usual);
+        of(code, node, "", r.where() + ": " + r.what(), r.remedy());
     }
 
     /** Notes that an operation has failed. */
@@ -75,7 +81,8 @@ final class FirstFailure {
         var remedy = fenced
                 ? "wait until the run that has taken over this host has ended, then plan again"
                 : Remedies.of(op, result, cause, wording);
-        of(node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);
+        var code = fenced ? ErrorCode.TAKEN_OVER : Remedies.code(op, result, cause);
+        of(code, node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);
     }
 
     /**
@@ -89,28 +96,29 @@ final class FirstFailure {
                 && u.host().equals(Fleet.API)
                 && u.why() != UnknownRead.Why.TOO_LARGE
                 && u.why() != UnknownRead.Why.UNANSWERED;
-        of(node, "", what + ": " + why, Remedies.of(u) + ", then plan again");
+        of(u.code(), node, "", what + ": " + why, Remedies.of(u) + ", then plan again");
     }
 
     /** Notes that a host which a step needs does not answer. */
-    void silent(Graph.Node node, Host host, String silence, Facts facts) {
+    void silent(Graph.Node node, Host host, String silence) {
         silentApi |= none() && host.equals(Fleet.API);
-        of(node, "", silence, facts.remedy(host) + ", then plan again");
+        of(facts.trouble(host).code(), node, "", silence, facts.remedy(host) + ", then plan again");
     }
 
-    void of(Graph.Node node, String operation, String said, String remedy) {
-        of(node.host().name(), node.step().id(), operation, -1, said, remedy);
+    void of(ErrorCode code, Graph.Node node, String operation, String said, String remedy) {
+        of(code, node.host().name(), node.step().id(), operation, -1, said, remedy);
     }
 
-    void of(Failure f) {
-        of(f.host(), f.step(), f.operation(), f.exit(), f.said(), f.remedy());
+    void of(Refusal why) {
+        var f = why.failure();
+        of(why.code(), f.host(), f.step(), f.operation(), f.exit(), f.said(), f.remedy());
     }
 
     /** Removes the secrets first, because escaping the text could hide them. */
-    private void of(String host, String step, String operation, int exit, String said, String remedy) {
+    void of(ErrorCode code, String host, String step, String operation, int exit, String said, String remedy) {
         if (failure == null) {
             var first = new Failure(host, step, clean(operation), exit, clean(said), redactor.masked(remedy));
-            failure = first;
+            failure = Refusal.of(code, first);
             listener.accept(new Event.Failed(host, step, first.said()));
         }
     }

@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.step.FleetCache;
@@ -13,6 +14,7 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import io.kha.transport.TransportException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -83,6 +85,16 @@ final class FleetView implements PlannedFleet, FleetCache {
     @Override
     public Optional<Problem> foreign(Host host) {
         return Optional.ofNullable(facts.leftOut(host)).filter(why -> why.severity() == Problem.Severity.ERROR);
+    }
+
+    @Override
+    public Problem coded(ErrorCode code, Problem problem) {
+        return facts.coded(code, problem);
+    }
+
+    @Override
+    public Optional<TransportException> trouble(Host host) {
+        return facts.trouble(host) instanceof TransportException it && !answers(host) ? Optional.of(it) : Optional.empty();
     }
 
     FleetView postponing(Predicate<String> steps) {

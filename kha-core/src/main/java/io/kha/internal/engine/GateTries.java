@@ -2,8 +2,8 @@ package io.kha.internal.engine;
 
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Event;
-import io.kha.Failure;
 import io.kha.Gate;
 import io.kha.Host;
 import io.kha.Pool;
@@ -166,14 +166,15 @@ record GateTries(
             if (!failure.none() || cancellation.isCancelled() || !call.after() && closing.holds()) {
                 end(1, () -> {});
             } else if (isOver() && call.gate().kind() != Gate.Kind.PAUSE) {
-                failure.of(new Failure(
+                failure.of(
+                        ErrorCode.GATE_FAILED,
                         subject.name(),
                         node.step().id(),
                         wait.describe(),
                         Math.max(-1, last.exit()),
                         "the gate has not passed in " + wait.deadline().toSeconds() + " s; " + output(),
                         "fix the cause, or change the gate or its timeout in " + call.setting()
-                                + ", then apply again, which goes on at this node"));
+                                + ", then apply again, which goes on at this node");
                 end(1, () -> {});
             } else {
                 var pause = Duration.ofMillis(Math.max(

@@ -1,11 +1,15 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Harmless;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.MaintenanceStep.Group;
 import io.kha.internal.step.MastersPart;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -90,7 +94,9 @@ final class Graph {
                             Redactor.of(fleet.cluster()).clean(trace.toString()));
                 }
                 var what = e instanceof KhaException ? e.getMessage() : e.toString();
-                return Decision.refused(
+                return ErrorCodes.refused(
+                        fleet,
+                        Diagnostics.code(e, Harmless.isOwn(step) ? ErrorCode.UNKNOWN : ErrorCode.CUSTOM),
                         host.name(),
                         "step " + step.id() + " could not decide: " + what,
                         "fix what the message names, then plan again; otherwise report a bug with the DEBUG log");

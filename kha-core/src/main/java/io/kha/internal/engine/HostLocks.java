@@ -20,15 +20,12 @@ public record HostLocks(Connections connections) {
      *
      * @return the hosts where this failed, with the reasons
      */
-    public List<String> takeOver(List<Host> hosts) throws InterruptedException {
-        var refused = new ArrayList<String>();
+    public Map<Host, TransportException> takeOver(List<Host> hosts) throws InterruptedException {
         try {
-            lock(hosts, connections::takenOver)
-                    .forEach((host, why) -> refused.add(host.name() + " (" + why.getMessage() + ")"));
+            return lock(hosts, connections::takenOver);
         } finally {
             release();
         }
-        return refused;
     }
 
     /** Locks hosts until {@link #release()}. */

@@ -1,7 +1,6 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
-import io.kha.Failure;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Loss;
@@ -10,6 +9,7 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Refusal;
 import io.kha.internal.step.Reviewer;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -81,10 +81,10 @@ public interface Job {
     List<Read<?>> recordingReads(Fleet fleet);
 
     /** Refuses a plan that another apply has overtaken. */
-    Optional<Failure> overtaken(Plan plan, Fleet fleet);
+    Optional<Refusal> overtaken(Plan plan, Fleet fleet);
 
     /** Refuses a saved plan whose apply would report success for work that it leaves out. */
-    Optional<Failure> needless(Plan plan, Plan now, Fleet fleet);
+    Optional<Refusal> needless(Plan plan, Plan now, Fleet fleet);
 
     /** Whether what a plan has brought about still holds, as far as the history tells. */
     boolean isInForce(Plan plan, Fleet fleet);
@@ -113,5 +113,5 @@ public interface Job {
     List<Highlight> highlights(Reviewer.Draft plan, boolean refused);
 
     /** Refuses a plan that was made for another cluster than the hosts have now. */
-    Optional<Failure> otherCluster(Plan plan, Fleet fleet);
+    Optional<Refusal> otherCluster(Plan plan, Fleet fleet);
 }

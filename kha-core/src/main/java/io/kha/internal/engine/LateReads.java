@@ -92,7 +92,7 @@ record LateReads(
         idle.accept(node.host());
         var silence = facts.silence(asked);
         if (silence != null) {
-            failure.silent(node, asked, silence, facts);
+            failure.silent(node, asked, silence);
         }
     }
 }

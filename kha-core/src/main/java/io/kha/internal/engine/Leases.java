@@ -1,7 +1,6 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
-import io.kha.Failure;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -40,7 +39,7 @@ final class Leases {
      * @param more further hosts to lock if they answer
      * @return the reason if another run holds a lock, or if the plan does not belong to the recipe; then no host is locked
      */
-    static Optional<Failure> take(Plan plan, Graph graph, List<Host> more, Connections connections, Facts facts)
+    static Optional<Refusal> take(Plan plan, Graph graph, List<Host> more, Connections connections, Facts facts)
             throws InterruptedException {
         var missing = MissingSteps.refusal(plan, step -> graph.has(step.id()));
         if (missing.isPresent()) {
@@ -61,9 +60,9 @@ final class Leases {
     }
 
     /** Locks those of some hosts that answer. */
-    static Optional<Failure> take(Collection<Host> hosts, Cluster cluster, Connections connections, Facts facts)
+    static Optional<Refusal> take(Collection<Host> hosts, Cluster cluster, Connections connections, Facts facts)
             throws InterruptedException {
-        var failures = new ArrayList<Failure>();
+        var failures = new ArrayList<Refusal>();
         var left = inOrder(hosts, cluster).iterator();
         for (int tries = 0; left.hasNext() && failures.isEmpty(); tries++) {
             take(left.next(), cluster, connections, facts, failures);
@@ -82,7 +81,7 @@ final class Leases {
                 .toList();
     }
 
-    private static void take(Host host, Cluster cluster, Connections connections, Facts facts, List<Failure> failures) {
+    private static void take(Host host, Cluster cluster, Connections connections, Facts facts, List<Refusal> failures) {
         connections.tasks().submit(host, connections.epoch(host), (epoch, trouble) -> {
             if (trouble != null && isHeld(trouble)) {
                 failures.add(held(host, trouble, cluster));
@@ -144,9 +143,10 @@ final class Leases {
     }
 
     /** The failure if another run blocks the host. */
-    static Failure held(Host host, TransportException trouble, Cluster cluster) {
+    static Refusal held(Host host, TransportException trouble, Cluster cluster) {
         var busy = trouble.kind() == TransportException.Kind.BUSY;
         return Refusal.of(
+                trouble.code(),
                 host.name(),
                 STEP,
                 String.valueOf(trouble.getMessage()),
@@ -156,7 +156,7 @@ final class Leases {
                                 + Remedy.TAKE_OVER.in(cluster));
     }
 
-    private static Optional<Failure> withoutMajority(Group group, Connections connections, Facts facts) {
+    private static Optional<Refusal> withoutMajority(Group group, Connections connections, Facts facts) {
         var hosts = group.hosts();
         var missing = hosts.stream().filter(m -> !connections.leased(m)).toList();
         if (hosts.size() - missing.size() > hosts.size() / 2) {
@@ -165,6 +165,7 @@ final class Leases {
         return missing.stream()
                 .findFirst()
                 .map(m -> Refusal.of(
+                        facts.trouble(m).code(),
                         m.name(),
                         STEP,
                         "only " + (hosts.size() - missing.size()) + " of " + hosts.size() + " " + group.name()

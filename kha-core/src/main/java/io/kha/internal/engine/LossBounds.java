@@ -1,6 +1,6 @@
 package io.kha.internal.engine;
 
-import io.kha.Failure;
+import io.kha.ErrorCode;
 import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -25,7 +25,7 @@ final class LossBounds {
      * Why the plan cannot be applied; empty if it names all that these steps destroy. Things are compared by kind and name, because pods
      * move between nodes.
      */
-    static Optional<Failure> refusal(Plan plan, List<PlannedStep> now) {
+    static Optional<Refusal> refusal(Plan plan, List<PlannedStep> now) {
         var named = plan.destroys().stream().map(LossBounds::key).collect(Collectors.toSet());
         var namespaces = plan.destroys().stream().map(LossBounds::namespace).collect(Collectors.toSet());
         var unnamed = losses(now)
@@ -39,6 +39,7 @@ final class LossBounds {
         var first = unnamed.get(0);
         if (first.kind().equals(Loss.UNKNOWN)) {
             return Optional.of(Refusal.of(
+                    ErrorCode.API_UNAVAILABLE,
                     first.host(),
                     first.step(),
                     "the Kubernetes API does not answer, so kha cannot check that the plan names all pods and local data that are lost on this node",
@@ -46,6 +47,7 @@ final class LossBounds {
         }
         var others = unnamed.stream().map(LossBounds::key).distinct().count() - 1;
         return Optional.of(Refusal.of(
+                ErrorCode.STALE_PLAN,
                 first.host(),
                 first.step(),
                 "the apply would destroy something that the plan does not name: " + first

@@ -1,6 +1,6 @@
 package io.kha.internal.engine;
 
-import io.kha.Failure;
+import io.kha.ErrorCode;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.step.Refusal;
@@ -13,11 +13,12 @@ final class MissingSteps {
     private MissingSteps() {}
 
     /** The refusal; empty if the recipe has every step of the plan. */
-    static Optional<Failure> refusal(Plan plan, Predicate<PlannedStep> known) {
+    static Optional<Refusal> refusal(Plan plan, Predicate<PlannedStep> known) {
         var missing = plan.steps().stream().filter(known.negate()).toList();
         return missing.stream()
                 .findFirst()
                 .map(first -> Refusal.of(
+                        ErrorCode.INVALID_RECIPE,
                         first.host(),
                         first.id(),
                         "the plan has steps that the recipe does not have: "

@@ -1,8 +1,8 @@
 package io.kha.internal.engine;
 
+import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.internal.step.Symptom;
-import io.kha.internal.step.Symptom.Sign;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -18,8 +18,9 @@ final class OneCause {
     private final List<Told> all = new ArrayList<>();
     private final Map<String, Told> byCause = new LinkedHashMap<>();
 
+    /** Adds the finding that a check itself is at fault. */
     void add(Finding finding) {
-        add(new Symptom(finding, Sign.NONE));
+        add(new Symptom(finding).coded(ErrorCode.INVALID_RECIPE));
     }
 
     /** Adds what a check has found. */
@@ -36,12 +37,12 @@ final class OneCause {
     }
 
     /** Adds a finding, unless one of the same cause is there. For a host that does not answer, the cause is its name. */
-    void add(String cause, Finding finding) {
-        add(cause, new Symptom(finding));
+    void add(String cause, ErrorCode code, Finding finding) {
+        add(cause, new Symptom(finding).coded(code));
     }
 
     void add(String cause, Symptom symptom) {
-        once(new Symptom(symptom.finding(), symptom.sign(), cause, symptom.brief()));
+        once(new Symptom(symptom.finding(), symptom.sign(), cause, symptom.brief(), symptom.code()));
     }
 
     private void once(Symptom symptom) {

@@ -1,15 +1,19 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepSeries;
@@ -112,7 +116,7 @@ final class Planner {
         var named = new LossSurvey(job, graph, facts, survey, view(null))
                 .of(
                         steps,
-                        (node, u) -> problems.add(Problem.error(
+                        (node, u) -> add(u.code(), Problem.error(
                                 where(node),
                                 "kha cannot tell what the step destroys: " + u.getMessage(),
                                 Remedies.of(u) + ", then plan again")));
@@ -153,10 +157,17 @@ final class Planner {
         return node.step().id() + " on " + node.host();
     }
 
-    List<Problem> problems() {
-        return absent.advised(unfit.advised(problems)).stream()
-                .map(facts.redactor()::clean)
-                .toList();
+    private void add(ErrorCode code, Problem problem) {
+        problems.add(facts.coded(code, problem));
+    }
+
+    /** Advice changes the words of problems, but not their order. Those that got no code are about the recipe itself. */
+    private List<Diagnostic> diagnostics() {
+        var advised = absent.advised(unfit.advised(problems)).iterator();
+        var all = new ArrayList<Diagnostic>();
+        problems.forEach(it -> all.add(Diagnostic.of(
+                facts.code(it, ErrorCode.INVALID_RECIPE), facts.redactor().clean(advised.next()))));
+        return all;
     }
 
     private FleetView view(@Nullable Overlay overlay) {
@@ -171,11 +182,11 @@ final class Planner {
         problems.clear();
         asking.clear();
         postponements.beginPass();
-        problems.addAll(cluster.warnings());
+        cluster.warnings().forEach(it -> add(ErrorCode.INVALID_DEFINITION, it));
         var overlay = new Overlay(facts);
         var fleet = view(overlay);
         fleet.follow(digests);
-        graph.hosts().forEach(host -> absent.problem(host).ifPresent(problems::add));
+        graph.hosts().forEach(host -> absent.problem(host).ifPresent(it -> add(ErrorCode.HOST_LEFT_OUT, it)));
         boolean api = !fleet.answering(cluster.masters()).isEmpty(); // there is none without a master
         for (var node : graph.nodes()) {
             if (node.isGate()) {
@@ -185,11 +196,11 @@ final class Planner {
                 decide(node, fleet, overlay);
             }
         }
-        problems.addAll(unanswered.problems(unfit));
+        problems.addAll(unanswered.problems(unfit, facts));
         problems.addAll(postponements.warnings());
         var refused = problems.stream().anyMatch(p -> p.severity() == Problem.Severity.ERROR);
         problems.addAll(review(refused));
-        problems.addAll(closed);
+        closed.forEach(it -> add(ErrorCode.HOST_REFUSED, it));
     }
 
     /** A review may ask for what no step has read. Each round gets an answer or a silence, so this ends. */
@@ -220,7 +231,7 @@ final class Planner {
             if (u.why() == UnknownRead.Why.UNASKED) {
                 ask(node, u);
             } else if (u.why() == UnknownRead.Why.TOO_LARGE) { // what nobody has read whole is not written either
-                problems.add(unfit.about(
+                add(u.code(), unfit.about(
                         u.host(),
                         Problem.error(
                                 where(node), String.valueOf(u.getMessage()), Remedies.of(u) + ", then plan again")));
@@ -241,6 +252,9 @@ final class Planner {
                 unanswered.add(unknown);
                 return;
             }
+            if (most instanceof Decision.Refused r && r.where().equals(node.step().id())) { // as by default
+                facts.coded(unknown.code(), Problem.error(r.where(), r.what(), r.remedy()));
+            }
             plan(node, most, true, overlay);
         } catch (UnknownRead u) {
             if (u.why() == UnknownRead.Why.UNASKED) {
@@ -248,7 +262,7 @@ final class Planner {
             } else if (u.why() == UnknownRead.Why.UNANSWERED) {
                 unanswered.add(u);
             } else {
-                problems.add(Problem.error(
+                add(u.code(), Problem.error(
                         where(node),
                         "the step cannot be planned: " + u.getMessage(),
                         u.why() == UnknownRead.Why.UNSETTLED
@@ -276,7 +290,8 @@ final class Planner {
                 : Optional.of(Problem.error(
                         where(node),
                         gates.get(0) + " must run before the next host is changed, but its host does not answer",
-                        Remedies.reach(gates.get(0).host()) + ", then plan again"));
+                        Remedies.reach(gates.get(0).host()) + ", then plan again"))
+                        .map(it -> facts.coded(facts.trouble(gates.get(0).host()).code(), it));
     }
 
     private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay) {
@@ -288,7 +303,7 @@ final class Planner {
             return;
         }
         if (decision instanceof Decision.Refused r) {
-            problems.add(unfit.refusal(node, Problem.error(r.where(), r.what(), r.remedy())));
+            add(ErrorCodes.ofStep(node.step().id()), unfit.refusal(node, Problem.error(r.where(), r.what(), r.remedy())));
         } else if (decision instanceof Decision.Change c) {
             PlacementCheck.in(node, c.ops()).ifPresent(problems::add);
             ungated(node).ifPresent(problems::add);
@@ -345,6 +360,6 @@ final class Planner {
                 .filter(name -> steps.stream().noneMatch(step -> step.host().equals(name)))
                 .forEach(accepted::add);
         return new PlanOrigin("", "", job.name(), unfit.leftOut(), postponements.agenda())
-                .on(Plan.of(cluster, steps, problems(), executions, accepted));
+                .on(PlanCodes.adding(Plan.of(cluster, steps, List.of(), executions, accepted), diagnostics()));
     }
 }

@@ -99,7 +99,7 @@ final class Recorder {
             begin(false);
             end(true);
         }
-        refusal.ifPresent(why -> warn(why.host(), why.said()));
+        refusal.ifPresent(why -> warn(why.failure().host(), why.failure().said()));
         return new Outcome.Applied(0, connections.executions() - before);
     }
 

@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.internal.step.Reboot;
@@ -74,7 +75,7 @@ final class Recovery {
         }
         if (!Facts.mayPass(trouble.kind()) || losses.merge(host, 1, Integer::sum) > RECONNECTS) {
             idle.accept(host);
-            gone(batch, String.valueOf(trouble.getMessage()));
+            gone(batch, trouble.code(), String.valueOf(trouble.getMessage()));
             return;
         }
         // The lock comes first: what was under way has ended, or does nothing more, before its effect is read.
@@ -111,13 +112,14 @@ final class Recovery {
             idle.accept(host);
             var silence = facts.silence(host);
             if (silence != null) {
-                gone(batch, silence);
+                gone(batch, facts.trouble(host).code(), silence);
             }
         });
     }
 
-    private void gone(StepBatch batch, String said) {
+    private void gone(StepBatch batch, ErrorCode code, String said) {
         failure.of(
+                code,
                 batch.owners.get(batch.current()),
                 batch.ops.get(batch.current()).describe(),
                 said,

@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.model.ReadyWorkloads;
@@ -8,6 +9,7 @@ import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Advice;
 import io.kha.internal.step.CommandNote;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -24,6 +26,9 @@ public final class Remedies {
 
     /** What the API answers to an eviction. */
     private static final String PDB_REFUSES = "would violate the pod's disruption budget";
+
+    /** How connections to the API report its status. */
+    private static final Pattern HTTP_STATUS = Pattern.compile("HTTP (\\d{3})");
 
     /** What kubeadm says when it has waited in vain, which names no cause. */
     private static final Pattern GAVE_UP =
@@ -83,6 +88,18 @@ public final class Remedies {
                 : first
                         + ". The command goes on for some minutes, and takes its change back if the cause stays: wait until"
                         + " `systemctl is-active " + cause.running() + "` says inactive on the host" + AGAIN;
+    }
+
+    static ErrorCode code(Op op, OpResult result, Cause cause) {
+        if ((result.err() + result.out()).contains(PDB_REFUSES)) {
+            return ErrorCode.DRAIN_BLOCKED;
+        }
+        if (op instanceof Op.Api) {
+            var status = HTTP_STATUS.matcher(result.err());
+            return status.lookingAt() ? ErrorCodes.ofStatus(Integer.parseInt(status.group(1))) : ErrorCode.API_REJECTED;
+        }
+        boolean waited = op instanceof Op.Await || (op instanceof Op.AwaitCondition && result.exit() == 137);
+        return waited && !cause.sure() ? ErrorCode.WAIT_TIMED_OUT : ErrorCode.OPERATION_FAILED;
     }
 
     /** What to do about a cause from a log. */

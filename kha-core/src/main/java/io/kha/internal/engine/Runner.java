@@ -1,9 +1,11 @@
 package io.kha.internal.engine;
 
 import io.kha.Cancellation;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.step.GateCall;
 import io.kha.internal.step.StepSeries;
@@ -76,8 +78,7 @@ final class Runner {
         this.listener = listener;
         this.cancellation = cancellation;
         this.bounds = new PlanBounds(plan);
-        this.failure =
-                new FirstFailure(listener, facts.redactor(), plan.cluster().wording());
+        this.failure = new FirstFailure(listener, facts, plan.cluster().wording());
         this.counter = new StepCounter(plan, bounds, listener);
         this.schedule = new Schedule(graph);
         this.gates = new Gates(graph, schedule);
@@ -124,6 +125,7 @@ final class Runner {
         var stopped = cancellation.isCancelled() || closing.hasHeld();
         if (failure.none() && !stopped && !schedule.complete()) {
             failure.of(
+                    ErrorCode.HOST_LEFT_OUT,
                     schedule.open().get(0),
                     "",
                     "the step waits for another step that is not finished on every host",
@@ -131,10 +133,11 @@ final class Runner {
         }
         var whole = schedule.complete() && plan.postponed().isEmpty();
         recorder.end(failure.none() && whole);
-        var failed = failure.explained(plan.cluster(), facts, survey);
+        var failed = failure.explained(plan.cluster(), survey);
         var remaining = schedule.remaining(plan, connections.executions() - before, changed);
         if (failed != null) {
-            return new Outcome.Failed(failed, counter.changes(remaining), remaining);
+            return new Outcome.Failed(
+                    failed.failure(), counter.changes(remaining), PlanCodes.ended(remaining, failed.diagnostics()));
         }
         return !whole
                 ? new Outcome.Cancelled(counter.changes(remaining), closing.explained(remaining, job.recipe()))
@@ -205,6 +208,7 @@ final class Runner {
                 var beyond = bounds.beyond(node.step().id(), host.name(), c.ops());
                 if (beyond.isPresent()) {
                     failure.of(
+                            ErrorCode.STALE_PLAN,
                             node,
                             beyond.get(),
                             "the plan does not show this change: the host has changed since (" + c.reason() + ")",

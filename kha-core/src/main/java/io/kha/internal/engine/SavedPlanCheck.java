@@ -1,16 +1,17 @@
 package io.kha.internal.engine;
 
+import io.kha.ErrorCode;
 import io.kha.Failure;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
-import io.kha.Problem;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.step.Refusal;
 import io.kha.internal.util.Build;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
@@ -59,9 +60,10 @@ final class SavedPlanCheck {
     }
 
     /** Why the saved plan cannot be applied; empty if it covers everything that is needed now. */
-    static Optional<Failure> stale(Plan saved, Plan now, Planner planner, Supplier<List<Highlight>> edits) {
+    static Optional<Refusal> stale(Plan saved, Plan now, Planner planner, Supplier<List<Highlight>> edits) {
         if (saved.isForAnotherDefinition()) {
             return Optional.of(Refusal.of(
+                    ErrorCode.OTHER_DEFINITION,
                     saved.cluster().name(),
                     "plan",
                     "the plan was saved for another definition: " + difference(saved, edits.get()),
@@ -71,22 +73,21 @@ final class SavedPlanCheck {
         if (missing.isPresent()) {
             return missing;
         }
-        var error = now.problems().stream()
-                .filter(p -> p.severity() == Problem.Severity.ERROR)
-                .findFirst();
+        var error = now.errors().stream().findFirst();
         if (error.isPresent()) {
             var problem = error.get();
-            return Optional.of(Refusal.of(problem.where(), "plan", problem.what(), problem.remedy()));
+            var failure = new Failure(problem.where(), "plan", "", -1, problem.what(), problem.remedy());
+            return Optional.of(new Refusal(failure, Diagnostics.errors(now.diagnostics())));
         }
         var held = new SavedPlanCheck(saved, now);
         return now.steps().stream()
                 .flatMap(step -> planner.ops(step).stream()
                         .filter(needed -> needed.stream().anyMatch(Op::changes)) // to wait is always allowed
                         .flatMap(needed -> held.whyNot(step, needed, planner.digests()).stream())
-                        .map(why -> Refusal.of(step.host(), step.id(), why, REMEDY)))
+                        .map(why -> Refusal.of(ErrorCode.STALE_PLAN, step.host(), step.id(), why, REMEDY)))
                 .findFirst()
                 .or(() -> LossBounds.refusal(saved, now.steps()))
-                .map(why -> Refusal.of(why.host(), why.step(), otherBuild(saved) + why.said(), why.remedy()));
+                .map(why -> why.worded(why.code(), otherBuild(saved) + why.failure().said(), why.failure().remedy()));
     }
 
     /** A plan lacks its definition, but one with steps has that definition's edits since the last apply. */

@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.internal.logs.LastErrors;
 import io.kha.internal.model.ReadName;
@@ -87,6 +88,7 @@ final class SecondCheck {
             var said = "the step still finds something to change: " + change.reason();
             idle.accept(host);
             failure.of(
+                    ErrorCode.OPERATION_FAILED,
                     node,
                     change.ops().get(0).describe(),
                     errors.hasCause() ? said + "\n" + errors.text() : said,

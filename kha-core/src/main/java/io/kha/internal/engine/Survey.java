@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.Secret;
@@ -150,9 +151,13 @@ final class Survey {
         }
         var batch = Batch.reading(List.copyOf(reads));
         if (host.equals(Fleet.API) && kubeconfigs().isEmpty()) {
-            var all = cluster.masters().stream().allMatch(master -> facts.silence(master) == null);
+            var silent = cluster.masters().stream()
+                    .filter(master -> facts.silence(master) != null)
+                    .findFirst();
             facts.silent(
-                    host, all ? "no master has a control plane yet" : "no master that answers has a control plane");
+                    host,
+                    silent.map(master -> facts.trouble(master).code()).orElse(ErrorCode.NOT_BUILT),
+                    silent.isEmpty() ? "no master has a control plane yet" : "no master that answers has a control plane");
             then.run();
             return;
         }

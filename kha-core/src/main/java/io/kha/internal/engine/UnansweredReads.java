@@ -27,7 +27,7 @@ final class UnansweredReads {
         byRead.clear();
     }
 
-    List<Problem> problems(UnfitWorkers unfit) {
+    List<Problem> problems(UnfitWorkers unfit, Facts facts) {
         var reads = new LinkedHashMap<Set<Host>, List<UnknownRead>>();
         byRead.values().forEach(all -> reads.computeIfAbsent(hosts(all), h -> new ArrayList<>())
                 .add(all.get(0)));
@@ -35,7 +35,7 @@ final class UnansweredReads {
                 .map(e -> {
                     var problem = problem(e.getKey(), e.getValue());
                     e.getKey().forEach(host -> unfit.about(host, problem));
-                    return problem;
+                    return facts.coded(e.getValue().get(0).code(), problem);
                 })
                 .toList();
     }

@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Problem;
@@ -12,6 +13,7 @@ import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Harmless;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
@@ -71,7 +73,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         for (var host : wanted.keySet()) {
             var silence = facts.silence(host);
             if (silence != null) {
-                findings.add(host.name(), silent(host, silence));
+                findings.add(host.name(), silent(host, silence).coded(facts.trouble(host).code()));
             }
         }
         status.readFurther(survey, fleet);
@@ -94,7 +96,8 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                         found.sign(),
                         "",
                         found.brief()
-                                .reworded(text -> Shown.visible(facts.redactor().clean(text)))))
+                                .reworded(text -> Shown.visible(facts.redactor().clean(text))),
+                        found.code()))
                 .toList();
         var explained = explain.apply(clean);
         var causes = new RootCauses(
@@ -107,7 +110,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                                 Check::id, it -> it.hosts(cluster).contains(Fleet.API), Boolean::logicalAnd)));
         var shown = explained.stream().map(Symptom::finding).toList();
         var verdict = Optional.of(Verdict.of(live, this::hasJoined, clean, shown));
-        var ids = new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict);
+        var ids = new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict, explained);
         return new Engine.Examined(new Report(ids, shown), live);
     }
 
@@ -181,7 +184,8 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         for (int round = 0; round < ROUNDS; round++) {
             try {
                 readFurther(check, fleet);
-                Symptom.in(check.findings(fleet)).forEach(findings::add);
+                Symptom.in(check.findings(fleet))
+                        .forEach(it -> findings.add(Harmless.isOwn(check) ? it : it.coded(ErrorCode.CUSTOM)));
                 return;
             } catch (UnknownRead u) {
                 if (u.why() != UnknownRead.Why.UNASKED) {
@@ -190,6 +194,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                             "cannot read " + ReadName.of(u.read()) + (u.words().isEmpty() ? "" : ": " + u.words());
                     findings.add(
                             u.why() == UnknownRead.Why.UNREACHABLE ? host : host + " " + what,
+                            u.code(),
                             new Finding(
                                     Finding.Severity.ERROR,
                                     check.id(),

@@ -1,7 +1,7 @@
 package io.kha.internal.inventory;
 
 import io.kha.Cluster;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.model.Charts;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifact;
@@ -131,7 +131,7 @@ public final class DownloadedPrograms {
             }
         }
         if (!lacking.isEmpty()) {
-            throw new KhaException("the archive " + file.id() + " has no program " + String.join(", ", lacking)
+            throw ErrorCode.INVALID_FILE.exception("the archive " + file.id() + " has no program " + String.join(", ", lacking)
                     + ": check that the mirror has the original file, or set another version of " + file.artifact());
         }
     }

@@ -1,6 +1,6 @@
 package io.kha.internal.inventory;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ public final class Elf {
     /** Fails if Linux cannot start the file. */
     void requireProgram() {
         if (!isProgram()) {
-            throw new KhaException(program + " is not a Linux program: give the folder or archive of a Linux release");
+            throw ErrorCode.INVALID_FILE.exception(program + " is not a Linux program: give the folder or archive of a Linux release");
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.download.Tar;
 import io.kha.internal.releases.Architecture;
@@ -91,7 +92,7 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
             }
             return manifest == null ? Optional.empty() : Optional.of(of(path, manifest, index, entries));
         } catch (IOException e) {
-            throw new KhaException(
+            throw ErrorCode.INVALID_FILE.exception(
                     path + " is not a Docker-style image archive: "
                             + (e instanceof EOFException ? "the file is cut off" : e.getMessage()),
                     e);
@@ -110,7 +111,7 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
         for (var image : manifest) {
             for (var layer : image.path("Layers")) {
                 if (!entries.containsKey(plain(layer.asText()))) {
-                    throw new KhaException(path + " lacks the layer " + Shown.plain(layer.asText())
+                    throw ErrorCode.INVALID_FILE.exception(path + " lacks the layer " + Shown.plain(layer.asText())
                             + ", so it is cut off or incomplete: create the archive again");
                 }
             }
@@ -123,7 +124,7 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
             }
         }
         if (names.isEmpty()) {
-            throw new KhaException(
+            throw ErrorCode.INVALID_FILE.exception(
                     path + " contains no image with a name, so hosts could not find its images: create the archive with"
                             + " `docker save NAME:TAG`, not with the image's ID");
         }

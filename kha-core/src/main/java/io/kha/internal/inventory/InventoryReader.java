@@ -1,6 +1,7 @@
 package io.kha.internal.inventory;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Programs;
 import io.kha.internal.model.Charts;
@@ -52,7 +53,7 @@ public final class InventoryReader implements AutoCloseable {
     public Inventory read(Cluster cluster) {
         cache.requireOpen();
         if (Draft.of(cluster).forRenewal()) {
-            throw new KhaException("the definition was read for a renewal, and may lack files that this call needs:"
+            throw ErrorCode.INVALID_CALL.exception("the definition was read for a renewal, and may lack files that this call needs:"
                     + " read it with DefinitionFiles.read()");
         }
         try {
@@ -62,7 +63,7 @@ public final class InventoryReader implements AutoCloseable {
             var archives = new ArrayList<Inventory.Archive>();
             var imagesFor = new TreeMap<String, String>();
             for (var path : archives(cluster)) {
-                var archive = cache.images(path).orElseThrow(() -> new KhaException(path + NO_IMAGES));
+                var archive = cache.images(path).orElseThrow(() -> ErrorCode.INVALID_FILE.exception(path + NO_IMAGES));
                 archives.add(new Inventory.Archive(cache.content(path), archive.names()));
                 var file = cache.content(path).path();
                 MixedInventory.machine(archive).ifPresent(machine -> archivesFor.put("@archive " + file, machine));
@@ -169,7 +170,7 @@ public final class InventoryReader implements AutoCloseable {
     }
 
     static KhaException unreadable(Exception e) {
-        return new KhaException(
+        return ErrorCode.LOCAL_IO.exception(
                 "cannot read a file that the hosts need: " + e + ": check that it exists and is readable", e);
     }
 
@@ -217,7 +218,7 @@ public final class InventoryReader implements AutoCloseable {
                     }
                 }
                 if (all.size() == found) {
-                    throw new KhaException("the folder " + path + " contains no image archive: create one with"
+                    throw ErrorCode.INVALID_FILE.exception("the folder " + path + " contains no image archive: create one with"
                             + " `docker save -o NAME.tar NAME:TAG`");
                 }
             } else {

@@ -1,5 +1,6 @@
 package io.kha.internal.inventory;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.download.Disk;
 import io.kha.internal.download.DownloadCache;
@@ -96,7 +97,7 @@ public final class LocalFiles implements AutoCloseable {
 
     void requireOpen() {
         if (closed) {
-            throw new KhaException("the FileCache is closed: close the cache only after the last Kha that uses it");
+            throw ErrorCode.INVALID_CALL.exception("the FileCache is closed: close the cache only after the last Kha that uses it");
         }
     }
 

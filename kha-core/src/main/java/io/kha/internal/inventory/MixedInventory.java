@@ -1,6 +1,6 @@
 package io.kha.internal.inventory;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.releases.Architecture;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
@@ -22,7 +22,7 @@ final class MixedInventory {
         each.forEach(
                 (architecture, its) -> its.release("etcd").ifPresent(release -> releases.put(architecture, release)));
         if (releases.values().stream().distinct().count() > 1) {
-            throw new KhaException("the architectures have different releases of etcd, " + releases
+            throw ErrorCode.VERSION_SKEW.exception("the architectures have different releases of etcd, " + releases
                     + ": give the same release for all");
         }
         var programs = new TreeMap<String, Content.Local>();

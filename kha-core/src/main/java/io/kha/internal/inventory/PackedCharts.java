@@ -1,6 +1,6 @@
 package io.kha.internal.inventory;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.model.Charts;
 import io.kha.internal.util.YamlTrees;
@@ -46,7 +46,7 @@ final class PackedCharts implements AutoCloseable {
                 entry.setUserName("");
                 entry.setSize(Files.size(file.getValue()));
                 if (bytes.size() + entry.getSize() > LIMIT) {
-                    throw new KhaException("the chart's folder " + folder + " has more than " + (LIMIT >> 20)
+                    throw ErrorCode.INVALID_FILE.exception("the chart's folder " + folder + " has more than " + (LIMIT >> 20)
                             + " MiB: make an archive with `helm package`, and give that");
                 }
                 tar.putArchiveEntry(entry);

@@ -1,6 +1,7 @@
 package io.kha.internal.inventory;
 
 import io.kha.Downloads;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.RegistryLogin;
 import io.kha.internal.download.DownloadCache;
@@ -78,7 +79,7 @@ public final class ReleaseSites implements ReleaseSource {
             }
         }
         if (!missing.isEmpty()) {
-            throw new KhaException(
+            throw ErrorCode.DOWNLOAD_REFUSED.exception(
                     "the mirror lacks these files (status 404); check its address and the versions, or add them to it:"
                             + missing
                             + (checksums ? "\nA digest in downloads.digests takes the place of a checksum file." : ""));

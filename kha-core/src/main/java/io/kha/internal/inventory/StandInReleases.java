@@ -2,7 +2,7 @@ package io.kha.internal.inventory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.ReleaseFile;
 import java.io.IOException;
@@ -61,7 +61,7 @@ public record StandInReleases(Path folder) implements ReleaseSource {
                 }
             }
         } catch (IOException e) {
-            throw new KhaException("cannot write programs for the simulated hosts to " + folder + ": " + e, e);
+            throw ErrorCode.LOCAL_IO.exception("cannot write programs for the simulated hosts to " + folder + ": " + e, e);
         }
         return new Got(place, "");
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.model;
 
+import io.kha.internal.step.Symptom;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,11 @@ public final class CheckIds extends AbstractList<String> implements RandomAccess
     private final String leaders;
     private final RootCauses causes;
     private final Optional<Verdict> verdict;
+    private final List<Symptom> symptoms;
 
     /** Creates a list of ids with a line about leaders. */
-    public CheckIds(List<String> ids, RootCauses causes, String leaders, Optional<Verdict> verdict) {
+    public CheckIds(List<String> ids, RootCauses causes, String leaders, Optional<Verdict> verdict, List<Symptom> symptoms) {
+        this.symptoms = List.copyOf(symptoms);
         this.ids = List.copyOf(ids);
         this.leaders = leaders;
         this.causes = causes;
@@ -31,6 +34,11 @@ public final class CheckIds extends AbstractList<String> implements RandomAccess
     /** Empty unless the list is that of a verification. */
     public static Optional<Verdict> verdict(List<String> ids) {
         return ids instanceof CheckIds own ? own.verdict : Optional.empty();
+    }
+
+    /** These have the codes of findings. Any other finding has its check's usual one. */
+    public static List<Symptom> symptoms(List<String> ids) {
+        return ids instanceof CheckIds own ? own.symptoms : List.of();
     }
 
     public static RootCauses causes(List<String> ids) {

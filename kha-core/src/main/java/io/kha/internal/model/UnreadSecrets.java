@@ -2,7 +2,7 @@ package io.kha.internal.model;
 
 import io.kha.Chart;
 import io.kha.Cluster;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Secret;
 import java.util.stream.Stream;
 
@@ -31,7 +31,7 @@ public final class UnreadSecrets {
         var passwords = Stream.concat(
                 logins.map(login -> login.password()), cluster.downloads().flatMap(it -> it.password()).stream());
         if (charts.stream().anyMatch(UnreadSecrets::in) || passwords.anyMatch(Secret.of(TEXT)::equals)) {
-            throw new KhaException("the definition was read for inspection, and lacks secrets that a plan needs:"
+            throw ErrorCode.INVALID_CALL.exception("the definition was read for inspection, and lacks secrets that a plan needs:"
                     + " provide them, and read it again");
         }
     }

@@ -1,6 +1,6 @@
 package io.kha.internal.objects;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -189,7 +189,7 @@ public final class Kinds {
         var kind = object.kind();
         var version = object.text("apiVersion");
         return known(object)
-                .orElseThrow(() -> new KhaException("the manifest has a " + kind + " of " + version
+                .orElseThrow(() -> ErrorCode.ADDON_PROBLEM.exception("the manifest has a " + kind + " of " + version
                         + ", a kind that neither Kubernetes nor the manifest defines:"
                         + " add its CustomResourceDefinition to the manifest"));
     }

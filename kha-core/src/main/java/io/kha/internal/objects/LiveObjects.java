@@ -3,6 +3,7 @@ package io.kha.internal.objects;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Urls;
 import io.kha.step.Fleet;
@@ -130,7 +131,7 @@ public record LiveObjects(Seen api) {
                 answers.put(read, object);
             } else if (answer.status() != 404) {
                 var why = answer.found() ? "the answer is not JSON" : "HTTP " + answer.status();
-                throw new UnknownRead(Fleet.API, read, UnknownRead.Why.UNANSWERED, why);
+                throw ErrorCodes.unanswered(read, answer.status(), why);
             }
         }
         return answers;

@@ -1,6 +1,8 @@
 package io.kha.internal.operations;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.KhaException;
@@ -24,6 +26,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.hardening.HostHardened;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -50,7 +53,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         } catch (UnknownRead u) {
             throw refusal(List.of(unread(u)));
         } catch (InvalidClusterException e) {
-            throw refusal(e.problems());
+            throw refusal(e.diagnostics());
         }
     }
 
@@ -71,11 +74,11 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                                 DefinedFiles.NOTE,
                                 HostHardened.NOTE));
         if (!first.seen(master()).get(Credentials.ADMIN).isFile()) {
-            throw refusal(List.of(Problem.error(
+            throw refusal(List.of(Diagnostics.error(ErrorCode.NOT_BUILT, 
                     master().name(), "the host has no " + Credentials.ADMIN.path(), "name a master of the cluster")));
         }
         var found = FoundCluster.of(first.seen(Fleet.API));
-        require(Obstacles.of(found));
+        require(Diagnostics.all(ErrorCode.UNSUPPORTED, Obstacles.of(found)));
         var masters = withPort(found.hosts(true));
         var workers = withPort(found.hosts(false));
         var hosts = Lists.concat(masters, workers);
@@ -88,7 +91,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                 seen -> List.copyOf(Known.orEmpty(() -> new NodeFiles(seen).poolFile()).stream()
                         .toList()));
         var nodes = new ArrayList<NodeFiles>();
-        var obstacles = new ArrayList<Problem>();
+        var obstacles = new ArrayList<Diagnostic>();
         var losses = new ArrayList<Problem>();
         for (var host : hosts) {
             try {
@@ -107,11 +110,10 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                 }
             }
         }
-        obstacles.addAll(Obstacles.of(
-                found,
-                nodes.stream()
-                        .filter(node -> masters.contains(node.seen().host()))
-                        .toList()));
+        var ofMasters = nodes.stream()
+                .filter(node -> masters.contains(node.seen().host()))
+                .toList();
+        obstacles.addAll(Diagnostics.all(ErrorCode.UNSUPPORTED, Obstacles.of(found, ofMasters)));
         require(obstacles);
         var claim = first.seen(master()).text(Ownership.CLAIM.path()).strip();
         if (!claim.isEmpty()) {
@@ -187,19 +189,20 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         return hosts.stream().map(host -> host.port(master().port())).toList();
     }
 
-    private static Problem unread(UnknownRead u) {
-        return Problem.error(u.host().name(), String.valueOf(u.getMessage()), Remedies.of(u));
+    private static Diagnostic unread(UnknownRead u) {
+        return Diagnostics.error(u.code(), u.host().name(), String.valueOf(u.getMessage()), Remedies.of(u));
     }
 
-    private void require(List<Problem> obstacles) {
+    private void require(List<Diagnostic> obstacles) {
         if (!obstacles.isEmpty()) {
             throw refusal(obstacles);
         }
     }
 
-    private KhaException refusal(List<Problem> problems) {
-        return new KhaException(problems.stream()
+    private KhaException refusal(List<Diagnostic> problems) {
+        var message = Diagnostics.problems(problems).stream()
                 .map(problem -> "\n  - " + problem)
-                .collect(Collectors.joining("", "the cluster of " + master() + " cannot be adopted:", "")));
+                .collect(Collectors.joining("", "the cluster of " + master() + " cannot be adopted:", ""));
+        return new KhaException(problems, message, null);
     }
 }

@@ -1,7 +1,7 @@
 package io.kha.internal.operations;
 
 import io.kha.Backup;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Secret;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
@@ -50,7 +50,7 @@ final class BackupCipher {
         in.mark(MAGIC.length);
         var encrypted = Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
         if (encrypted != backup.key().isPresent()) {
-            throw new KhaException(BackupFile.name(backup)
+            throw ErrorCode.INVALID_CALL.exception(BackupFile.name(backup)
                     + (encrypted
                             ? " is encrypted: give its passphrase by " + Remedy.BACKUP_KEY.in(wording)
                             : " is not an encrypted backup: check the file, or give no passphrase"));

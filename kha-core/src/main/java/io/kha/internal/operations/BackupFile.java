@@ -4,7 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Backup;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Secret;
 import io.kha.Wording;
 import io.kha.internal.recipe.backup.BackupContents;
@@ -73,10 +73,10 @@ record BackupFile(BackupContents contents, long bytes) {
 
     static void requirePresent(Backup backup) {
         if (backup.input().isEmpty() && !Files.isRegularFile(backup.file())) {
-            throw new KhaException(backup.file() + " is not a file: give the path of a backup");
+            throw ErrorCode.LOCAL_IO.exception(backup.file() + " is not a file: give the path of a backup");
         }
         if (backup.input().isEmpty() && !Files.isReadable(backup.file())) {
-            throw new KhaException(backup.file() + " may not be read by this user: run kha as the file's owner");
+            throw ErrorCode.LOCAL_IO.exception(backup.file() + " may not be read by this user: run kha as the file's owner");
         }
     }
 

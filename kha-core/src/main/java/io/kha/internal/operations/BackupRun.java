@@ -187,7 +187,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         try {
             return NewFile.write(file, "backup", work);
         } catch (IOException | UnknownRead e) {
-            throw new KhaException("no backup was made in " + file + ": " + e.getMessage(), e);
+            throw ErrorCode.BACKUP_PROBLEM.exception("no backup was made in " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -203,7 +203,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             }
             return bytes;
         } catch (IOException | UnknownRead e) {
-            throw new KhaException("no whole backup was written to the stream: " + e.getMessage(), e);
+            throw ErrorCode.BACKUP_PROBLEM.exception("no whole backup was written to the stream: " + e.getMessage(), e);
         }
     }
 

@@ -38,7 +38,7 @@ public final class BundleRun {
     public static Probing.Probed probe(Cluster cluster, Wishes wishes) throws InterruptedException {
         requireTrusted(cluster);
         if (!Artifacts.existFor(cluster.kubernetes())) {
-            throw new KhaException("kha tries downloads only for Kubernetes 1.24 and later: for " + cluster.kubernetes()
+            throw ErrorCode.UNSUPPORTED.exception("kha tries downloads only for Kubernetes 1.24 and later: for " + cluster.kubernetes()
                     + ", a plan checks the programs that the definition names");
         }
         wishes.require("nothing was tried");
@@ -50,7 +50,7 @@ public final class BundleRun {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw new KhaException(
+            throw ErrorCode.LOCAL_IO.exception(
                     "cannot try the downloads (" + e
                             + "): make sure that the temporary folder has room and can be written",
                     e);
@@ -61,7 +61,7 @@ public final class BundleRun {
     public static Index write(Cluster given, Path file, Wishes wishes) throws InterruptedException {
         requireTrusted(given);
         if (!Artifacts.existFor(given.kubernetes())) {
-            throw new KhaException("kha writes bundles only for Kubernetes 1.24 and later: for " + given.kubernetes()
+            throw ErrorCode.UNSUPPORTED.exception("kha writes bundles only for Kubernetes 1.24 and later: for " + given.kubernetes()
                     + ", give the definition a folder of programs and archives of images");
         }
         wishes.require("no bundle was written");
@@ -82,7 +82,7 @@ public final class BundleRun {
             if (Thread.interrupted()) { // which closes files
                 throw new InterruptedException();
             }
-            throw new KhaException(
+            throw ErrorCode.LOCAL_IO.exception(
                     "no bundle was written to " + file + " (" + e
                             + "): make sure that its folder and the temporary one have room and can be written",
                     e);

@@ -1,7 +1,7 @@
 package io.kha.internal.operations;
 
 import io.kha.Cluster;
-import io.kha.Failure;
+import io.kha.ErrorCode;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -28,6 +28,7 @@ import io.kha.internal.recipe.restore.RestoreAddons;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Refusal;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Reviewer.Review;
 import io.kha.internal.step.Reviewer.Topic;
@@ -167,7 +168,7 @@ public record ClusterJob(
                 .filter(it -> !it.isEmpty())
                 .orElseGet(() -> bySteps(plan));
         var arguments = name.subList(1, name.size());
-        Supplier<KhaException> unknown = () -> new KhaException("the plan is for a job that this kha does not know ("
+        Supplier<KhaException> unknown = () -> ErrorCode.INVALID_FILE.exception("the plan is for a job that this kha does not know ("
                 + Shown.plain(String.join(" ", name)) + "): plan again");
         return switch (name.get(0)) {
             case APPLY -> apply(recipe, inventory.get(), absent);
@@ -248,12 +249,12 @@ public record ClusterJob(
     }
 
     @Override
-    public Optional<Failure> overtaken(Plan plan, Fleet fleet) {
+    public Optional<Refusal> overtaken(Plan plan, Fleet fleet) {
         return history().overtaken(plan, fleet);
     }
 
     @Override
-    public Optional<Failure> needless(Plan plan, Plan now, Fleet fleet) {
+    public Optional<Refusal> needless(Plan plan, Plan now, Fleet fleet) {
         return history().needless(plan, now, fleet);
     }
 
@@ -285,7 +286,7 @@ public record ClusterJob(
     }
 
     @Override
-    public Optional<Failure> otherCluster(Plan plan, Fleet fleet) {
+    public Optional<Refusal> otherCluster(Plan plan, Fleet fleet) {
         return PlanIdentity.otherCluster(plan, fleet);
     }
 }

@@ -5,8 +5,8 @@ import io.kha.Binaries;
 import io.kha.CertificateStatus;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.model.Balancer;
@@ -22,6 +22,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -63,7 +64,7 @@ public record Credentials(Engine engine, Cluster cluster) {
                     }
                 }));
         if (!status.unknown().isEmpty()) {
-            throw new KhaException("the list of certificates would have gaps: " + String.join("; ", status.unknown())
+            throw ErrorCodes.lacking(fleet, cluster.hosts(), ErrorCode.UNREADABLE_STATE, "the list of certificates would have gaps: " + String.join("; ", status.unknown())
                     + ". " + Remedy.STATUS_CERTIFICATES.in(cluster) + " lists what can be read");
         }
         return status.certificates();
@@ -71,8 +72,9 @@ public record Credentials(Engine engine, Cluster cluster) {
 
     /** The administrator's kubeconfig. */
     public Access admin() throws InterruptedException {
-        return fromOutside(kubeconfig()
-                .orElseThrow(() -> new KhaException("no master of " + cluster.name()
+        var fleet = masters(List.of(ADMIN));
+        return fromOutside(kubeconfig(fleet)
+                .orElseThrow(() -> ErrorCodes.lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, "no master of " + cluster.name()
                         + " that answers has a control plane: apply a plan first, or check the masters")));
     }
 
@@ -102,7 +104,10 @@ public record Credentials(Engine engine, Cluster cluster) {
 
     /** The administrator's kubeconfig from any master that answers and has one. */
     Optional<Secret> kubeconfig() throws InterruptedException {
-        var fleet = masters(List.of(ADMIN));
+        return kubeconfig(masters(List.of(ADMIN)));
+    }
+
+    private Optional<Secret> kubeconfig(Fleet fleet) {
         return cluster.masters().stream()
                 .flatMap(master -> kubeconfig(fleet.seen(master)).stream())
                 .findFirst()
@@ -132,20 +137,20 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** Creates a token for joining. Masters that do not answer are left out. */
     public JoinToken joinToken(Duration life) throws InterruptedException {
         if (cluster.binaries().isPresent()) {
-            throw new KhaException(
+            throw ErrorCode.UNSUPPORTED.exception(
                     "a cluster from binaries has no kubeadm to join with: add the host to the definition's workers");
         }
         if (Balancer.onEveryNode(cluster)) {
-            throw new KhaException(
+            throw ErrorCode.UNSUPPORTED.exception(
                     "the endpoint of " + cluster.name()
                             + " is a proxy on every node, and a host that joins by a command has none: add the host to the definition's workers");
         }
         if (cluster.cloudProvider().isPresent()) {
-            throw new KhaException(
+            throw ErrorCode.UNSUPPORTED.exception(
                     "the cluster has a cloudProvider, and a host that joins by a command would lack the kubelet's flags for it: add the host to the definition's workers");
         }
         if (KubeletServing.isOn(cluster)) {
-            throw new KhaException(
+            throw ErrorCode.UNSUPPORTED.exception(
                     "the cluster's kubelets need serving certificates from kha, and a host that joins by a command would have none: add the host to the definition's workers");
         }
         var token = JoinToken.create(engine.source(), life);
@@ -158,7 +163,7 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** Has the hosts make their requests, and writes those into the definition's folder that need a signature. */
     public List<Path> requests(String... absent) throws InterruptedException {
         if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {
-            throw new KhaException("kha signs the certificates of " + cluster.name() + " itself: for requests, set "
+            throw ErrorCode.UNSUPPORTED.exception("kha signs the certificates of " + cluster.name() + " itself: for requests, set "
                     + Remedy.SIGNED_IN.in(cluster));
         }
         var names = HostNames.of(cluster, absent);
@@ -170,7 +175,7 @@ public record Credentials(Engine engine, Cluster cluster) {
                 .filter(host -> !cluster.outForRepair().contains(host))
                 .toList();
         if (!silent.isEmpty()) {
-            throw new KhaException(
+            throw ErrorCodes.lacking(fleet, silent, ErrorCode.HOST_UNREACHABLE, 
                     "the hosts " + silent + " no longer answer: make them reachable, then call requests again");
         }
         var open = RequestsMade.open(fleet);
@@ -178,7 +183,7 @@ public record Credentials(Engine engine, Cluster cluster) {
             try {
                 Files.writeString(file, request);
             } catch (IOException e) {
-                throw new KhaException(file + " cannot be written: " + e, e);
+                throw ErrorCode.LOCAL_IO.exception(file + " cannot be written: " + e, e);
             }
         });
         return List.copyOf(open.keySet());

@@ -6,6 +6,8 @@ import static io.kha.internal.operations.ProbeFindings.PODS;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Binaries;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
+import io.kha.Finding;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Report;
@@ -18,6 +20,8 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -55,17 +59,22 @@ public final class DeepVerification {
     /** The report of a plain verification, with the deep checks added. */
     public static Report after(Report plain, DrillTarget target) throws InterruptedException {
         var deep = new DeepVerification(target);
+        var stopped = new ArrayList<Symptom>();
         try (target) {
             deep.run();
         } catch (KhaException | UnknownRead e) {
-            deep.findings.error(PODS, "", "the checks with pods could not be made: " + e.getMessage(), AGAIN);
+            var what = "the checks with pods could not be made: " + e.getMessage();
+            deep.findings.error(PODS, "", what, AGAIN);
+            stopped.add(new Symptom(new Finding(Finding.Severity.ERROR, PODS, "", what, AGAIN))
+                    .coded(Diagnostics.code(e, ErrorCode.UNKNOWN)));
         }
         return new Report(
                 new CheckIds(
                         Lists.concat(plain.checks(), ProbeFindings.CHECKS),
                         CheckIds.causes(plain.checks()),
                         CheckIds.leaders(plain.checks()),
-                        CheckIds.verdict(plain.checks())),
+                        CheckIds.verdict(plain.checks()),
+                        Lists.concat(CheckIds.symptoms(plain.checks()), stopped)),
                 Lists.concat(plain.findings(), deep.findings.all()));
     }
 
@@ -76,7 +85,7 @@ public final class DeepVerification {
                         Known.orElse(() -> fleet.seen(master).get(ready(master)).ok(), false))
                 .toList();
         if (masters.isEmpty()) {
-            throw new KhaException("no master has an apiserver that is ready");
+            throw ErrorCode.API_UNAVAILABLE.exception("no master has an apiserver that is ready");
         }
         // No drain meets these pods, and whatever has their label is left over, not another run's.
         new HostLocks(target.engine().connections()).lock(fleet.answering(cluster.masters()));

@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
 import io.kha.Diagnosis;
+import io.kha.ErrorCode;
 import io.kha.Failure;
 import io.kha.Finding;
 import io.kha.Host;
@@ -56,7 +57,7 @@ public record DiagnosisRun(
         try {
             return NewFile.write(given, "diagnosis", part -> write(part, given.toAbsolutePath()));
         } catch (IOException e) {
-            throw new KhaException("no diagnosis was written to " + given.toAbsolutePath() + ": " + e, e);
+            throw ErrorCode.LOCAL_IO.exception("no diagnosis was written to " + given.toAbsolutePath() + ": " + e, e);
         }
     }
 

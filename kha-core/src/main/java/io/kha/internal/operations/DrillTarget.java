@@ -2,8 +2,8 @@ package io.kha.internal.operations;
 
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.Report;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostLocks;
@@ -100,7 +100,8 @@ public record DrillTarget(
         var provider = engine.api().orElse(null);
         var config = new Credentials(engine, cluster).kubeconfig();
         if (provider == null || config.isEmpty()) {
-            throw new KhaException("no connection to the Kubernetes API of " + cluster.name()
+            var code = provider == null ? ErrorCode.MISSING_DEPENDENCY : ErrorCode.API_UNAVAILABLE;
+            throw code.exception("no connection to the Kubernetes API of " + cluster.name()
                     + (provider == null ? ": add the module kha-k8s" : ": no master that answers has a kubeconfig"));
         }
         var host = engine.connections().separate(through);

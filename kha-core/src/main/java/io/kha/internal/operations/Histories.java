@@ -2,6 +2,7 @@ package io.kha.internal.operations;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -92,7 +93,7 @@ public final class Histories {
             return SavedHistory.in(BackupFile.read(backup, OutputStream.nullOutputStream(), wording)
                     .contents());
         } catch (IOException e) {
-            throw new KhaException(BackupFile.name(backup) + " cannot be read: " + e.getMessage(), e);
+            throw ErrorCode.INVALID_FILE.exception(BackupFile.name(backup) + " cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -106,7 +107,7 @@ public final class Histories {
                     .get(Ownership.CLAIM);
             return fleet;
         } catch (UnknownRead u) {
-            throw new KhaException("the history cannot be read: " + u.getMessage() + ": " + Remedies.of(u), u);
+            throw ErrorCode.UNREADABLE_STATE.exception("the history cannot be read: " + u.getMessage() + ": " + Remedies.of(u), u);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.kha.internal.operations;
 
-import io.kha.Failure;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedOp;
@@ -74,7 +74,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
      * Refuses a plan once a later apply has ended, or once one of another definition has begun after the plan's own. A plan in memory may be
      * applied twice, and one of an earlier release cannot tell which applies are later, so for these only other definitions count.
      */
-    Optional<Failure> overtaken(Plan plan, Fleet fleet) {
+    Optional<Refusal> overtaken(Plan plan, Fleet fleet) {
         boolean assembled = plan.format() > 2 && plan.identity().isEmpty() && !plan.updatesHistory(); // by Plan.of
         if (!binds() || assembled) {
             return Optional.empty();
@@ -91,6 +91,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                         || !later.form().matches(form))
                 .findFirst()
                 .map(later -> Refusal.of(
+                        ErrorCode.STALE_PLAN,
                         History.keepers(fleet).get(0).name(),
                         "plan",
                         Shown.visible("the cluster has changed since the plan was "
@@ -106,7 +107,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
      * See {@link Job#needless}. Earlier formats have no digest of the definition, and no digest has secrets or local files. But if those
      * differ, a step that would send them is needless although the plan has never run.
      */
-    Optional<Failure> needless(Plan plan, Plan now, Fleet fleet) {
+    Optional<Refusal> needless(Plan plan, Plan now, Fleet fleet) {
         if (!records() || (plan.format() > 2 && !plan.updatesHistory())) {
             return Optional.empty();
         }
@@ -136,6 +137,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                         .anyMatch(op -> !needed.contains(List.of(step.id(), op.with()))))
                 .findFirst()
                 .map(step -> Refusal.of(
+                        ErrorCode.STALE_PLAN,
                         step.host(),
                         step.id(),
                         "a change of this step is not needed although the plan has never run, so the plan may be for another definition, or for other secrets or files",

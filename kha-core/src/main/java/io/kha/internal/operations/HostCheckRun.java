@@ -1,15 +1,18 @@
 package io.kha.internal.operations;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.Report;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Remedies;
+import io.kha.internal.model.CheckIds;
 import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.model.NeededTraffic.Need;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.model.RootCauses;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.diagnosis.DiskTimes;
 import io.kha.internal.recipe.diagnosis.Link;
@@ -20,6 +23,7 @@ import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -50,6 +54,7 @@ public final class HostCheckRun {
     private final Engine engine;
     private final Cluster cluster;
     private final List<Finding> findings = new ArrayList<>();
+    private final List<Symptom> coded = new ArrayList<>();
     private final Map<String, Integer> mtus = new HashMap<>();
 
     /** The hosts that have a finding for a command that failed. One is enough. */
@@ -81,7 +86,7 @@ public final class HostCheckRun {
         for (var host : cluster.hosts()) {
             if (cluster.outForRepair().contains(host)) {
                 untried.add(host);
-                findings.add(new Finding(
+                add(ErrorCode.HOST_LEFT_OUT, new Finding(
                         Severity.WARNING,
                         LinkFaults.PORTS,
                         host.name(),
@@ -121,7 +126,13 @@ public final class HostCheckRun {
                     "open those that its documentation names"));
         }
         var checks = List.of(ANSWERS, SudoRecording.ID, LinkFaults.PORTS, LinkFaults.MTU);
-        return new Report(members.isEmpty() ? checks : Lists.with(checks, DiskTimes.ID), findings);
+        var all = members.isEmpty() ? checks : Lists.with(checks, DiskTimes.ID);
+        return new Report(new CheckIds(all, RootCauses.UNKNOWN, "", Optional.empty(), coded), findings);
+    }
+
+    private void add(ErrorCode code, Finding finding) {
+        findings.add(finding);
+        coded.add(new Symptom(finding).coded(code));
     }
 
     private void tryLinks(List<Link> all, Fleet fleet) throws InterruptedException {
@@ -240,7 +251,7 @@ public final class HostCheckRun {
     private void unknown(UnknownRead e) {
         if (untried.add(e.host())) {
             var reason = e.words().isEmpty() ? ReadName.reason(e.why()) : e.words();
-            findings.add(new Finding(
+            add(e.code(), new Finding(
                     Severity.ERROR,
                     ANSWERS,
                     e.host().name(),

@@ -3,8 +3,8 @@ package io.kha.internal.operations;
 import io.kha.Cancellation;
 import io.kha.Cluster;
 import io.kha.Downloads;
+import io.kha.ErrorCode;
 import io.kha.Event;
-import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.RunEvent;
 import io.kha.internal.bundle.BundleSource;
@@ -182,7 +182,7 @@ public final class Inventories implements AutoCloseable {
             }
             return temporary.folder();
         } catch (IOException e) {
-            throw new KhaException("cannot make a temporary folder for downloads: " + e.getMessage(), e);
+            throw ErrorCode.LOCAL_IO.exception("cannot make a temporary folder for downloads: " + e.getMessage(), e);
         }
     }
 

@@ -2,8 +2,8 @@ package io.kha.internal.operations;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.engine.Engine;
@@ -12,6 +12,7 @@ import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
 import io.kha.step.UnknownRead;
 import java.io.IOException;
@@ -27,14 +28,14 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
         var fleet =
                 engine.read(cluster, hosts, host -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
         if (fleet.answering(cluster.masters()).isEmpty()) {
-            throw new KhaException(
+            throw ErrorCodes.lacking(fleet, cluster.masters(), ErrorCode.HOST_LEFT_OUT, 
                     "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");
         }
         Where.mastersAndEtcd(cluster).stream()
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .findFirst()
                 .ifPresent(problem -> {
-                    throw new KhaException("the kept snapshots cannot be listed: " + problem);
+                    throw ErrorCode.OTHER_CLUSTER.exception("the kept snapshots cannot be listed: " + problem);
                 });
         try {
             var all = new ArrayList<T>();
@@ -49,7 +50,7 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
             }
             return all;
         } catch (UnknownRead e) {
-            throw new KhaException("the kept snapshots cannot be listed: " + e.getMessage(), e);
+            throw ErrorCode.UNREADABLE_STATE.exception("the kept snapshots cannot be listed: " + e.getMessage(), e);
         }
     }
 
@@ -60,7 +61,7 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
             new BackupRun(engine, cluster, apply.inventory(), backup).copy(master, name);
             return restores.plan(cluster, apply, backup);
         } catch (IOException e) {
-            throw new KhaException(
+            throw ErrorCode.LOCAL_IO.exception(
                     "the snapshot " + name + " cannot be copied into the temporary folder: " + e.getMessage(), e);
         }
     }

@@ -1,6 +1,6 @@
 package io.kha.internal.operations;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.internal.definition.Environment;
@@ -73,7 +73,7 @@ public final class KubeconfigFile {
                 Files.delete(lock);
             }
         } catch (IOException e) {
-            throw new KhaException(
+            throw ErrorCode.LOCAL_IO.exception(
                     given + " was not changed: "
                             + (e instanceof FileAlreadyExistsException && Files.exists(Path.of(given + ".lock"))
                                     ? "another program is writing it; try again, or remove " + given
@@ -103,13 +103,13 @@ public final class KubeconfigFile {
     private static Map<Object, Object> read(Path file) {
         var given = GivenFile.read(file, LARGEST).asText(file);
         if (!given.trouble().isEmpty()) {
-            throw new KhaException("the kubeconfig was not changed: " + given.trouble());
+            throw ErrorCode.LOCAL_IO.exception("the kubeconfig was not changed: " + given.trouble());
         }
         return parse(GivenText.of(given.bytes()), file.toString());
     }
 
     private static Map<Object, Object> parse(String text, String name) {
-        var refusal = new KhaException(
+        var refusal = ErrorCode.INVALID_FILE.exception(
                 name + " is not a kubeconfig, and nothing was written: correct it, or name another file");
         List<Object> documents;
         try {
@@ -142,7 +142,7 @@ public final class KubeconfigFile {
                         && Stream.of("server", "certificate-authority-data")
                                 .noneMatch(key -> field(field(other, "cluster"), key)
                                         .equals(field(field(cluster, "cluster"), key))))) {
-            throw new KhaException(file + " has another cluster named " + name
+            throw ErrorCode.OTHER_CLUSTER.exception(file + " has another cluster named " + name
                     + ", and was not changed: name another file, or first run kubectl config delete-cluster " + name);
         }
         all.putIfAbsent("apiVersion", "v1");
@@ -176,7 +176,7 @@ public final class KubeconfigFile {
     private static Map<?, ?> only(Map<Object, Object> kubeconfig, String list) {
         var entries = entries(kubeconfig, list).toList();
         if (entries.size() != 1) {
-            throw new KhaException(
+            throw ErrorCode.UNREADABLE_STATE.exception(
                     "the cluster's kubeconfig has " + entries.size() + " " + list + ", and one was expected");
         }
         return fields(entries.get(0));

@@ -1,6 +1,6 @@
 package io.kha.internal.operations;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import java.io.IOException;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ public final class NewFile {
         var file = given.toAbsolutePath();
         var folder = file.getParent();
         if (Files.exists(file) || folder == null || !Files.isDirectory(folder)) {
-            throw new KhaException(file
+            throw ErrorCode.LOCAL_IO.exception(file
                     + (Files.exists(file)
                             ? " exists, and kha overwrites no " + what + ": give another name"
                             : " cannot be written, because there is no folder " + folder

@@ -2,10 +2,12 @@ package io.kha.internal.operations;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.ApiRequests;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.transport.ApiAnswer;
@@ -104,7 +106,7 @@ public record ProbeObjects(Connection api, String run) {
         var answer = (ApiAnswer)
                 api.execute(Batch.reading(List.of(read)), Watch.NONE).answers().get(read);
         if (answer == null || !answer.found()) {
-            throw new KhaException("GET " + path + (answer == null ? ": no answer" : ": HTTP " + answer.status()));
+            throw ErrorCodes.ofStatus(answer == null ? 0 : answer.status()).exception("GET " + path + (answer == null ? ": no answer" : ": HTTP " + answer.status()));
         }
         return JsonTrees.orMissing(answer.body());
     }
@@ -115,7 +117,7 @@ public record ProbeObjects(Connection api, String run) {
                 .results()
                 .get(0);
         if (!result.ok()) {
-            throw new KhaException(op.describe() + ": " + result.err());
+            throw ErrorCode.API_REJECTED.exception(op.describe() + ": " + result.err());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.operations;
 
 import io.kha.Backup;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Rehearsal;
@@ -20,6 +21,8 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -43,6 +46,8 @@ import java.util.TreeMap;
 
 /** Rehearses one backup. All work on the master is a single operation, so nothing has to be cleaned up by a later one. */
 public final class RehearsalRun {
+    private static final String NOT_REHEARSED = "the backup was not rehearsed: ";
+
     private final Engine engine;
     private final Cluster cluster;
     private final Inventories inventories;
@@ -54,7 +59,7 @@ public final class RehearsalRun {
     public RehearsalRun(Engine engine, Cluster cluster, Inventories inventories) {
         ExistingEtcdLimits.requireOwnEtcd(cluster);
         if (!Release.of(cluster).bindsTokens()) {
-            throw refused("it needs Kubernetes 1.21 or later: restore the backup onto spare hosts instead");
+            throw refused(ErrorCode.UNSUPPORTED, "it needs Kubernetes 1.21 or later: restore the backup onto spare hosts instead");
         }
         this.engine = engine;
         this.cluster = cluster;
@@ -63,12 +68,12 @@ public final class RehearsalRun {
         this.redactor = Redactor.of(cluster);
     }
 
-    private static KhaException refused(String why) {
-        return new KhaException("the backup was not rehearsed: " + why);
+    private static KhaException refused(ErrorCode code, String why) {
+        return code.exception(NOT_REHEARSED + why);
     }
 
     private static KhaException noRoom(IOException e) {
-        return refused("this machine's temporary folder does not take a copy of it (" + e.getMessage()
+        return refused(ErrorCode.LOCAL_IO, "this machine's temporary folder does not take a copy of it (" + e.getMessage()
                 + "): make room there, or name another with -Djava.io.tmpdir");
     }
 
@@ -79,7 +84,7 @@ public final class RehearsalRun {
             try {
                 new BackupRun(engine, cluster, Inventory.EMPTY, backup).copy(host, name, file.path());
             } catch (IOException | UnknownRead e) {
-                throw refused("the snapshot " + name + " cannot be copied: " + e.getMessage());
+                throw refused(Diagnostics.code(e, ErrorCode.BACKUP_PROBLEM), "the snapshot " + name + " cannot be copied: " + e.getMessage());
             }
             return of(backup);
         } catch (IOException e) {
@@ -133,7 +138,7 @@ public final class RehearsalRun {
         if (result.exit() == RehearsalHost.BAD_BACKUP) {
             failures.add(result.err().strip());
         } else if (!result.ok()) {
-            throw refused(host.master() + ": "
+            throw refused(ErrorCode.OPERATION_FAILED, host.master() + ": "
                     + (result.exit() == CommandAnswer.NO_TIME
                             ? "it took too long, or was killed"
                             : redactor.clean(result.err().strip())));
@@ -151,13 +156,13 @@ public final class RehearsalRun {
         }
         return fit.stream()
                 .max(Comparator.comparingLong(host -> host.memory(fleet)))
-                .orElseThrow(() -> refused(redactor.clean(obstacles.toString())));
+                .orElseThrow(() -> ErrorCodes.lacking(fleet, cluster.masters(), ErrorCode.HOST_UNFIT, NOT_REHEARSED + redactor.clean(obstacles.toString())));
     }
 
     /** What a restore would say of the backup. */
     private void compare(BackupContents contents, Seen master, String version) {
         if (ClusterIdentity.of(master).isNotFrom(contents.identity())) {
-            throw refused("it is of another cluster than these masters of " + cluster.name()
+            throw refused(ErrorCode.OTHER_CLUSTER, "it is of another cluster than these masters of " + cluster.name()
                     + ": take that cluster's definition, or another backup");
         }
         var missing = contents.missingKeys(cluster);
@@ -187,8 +192,7 @@ public final class RehearsalRun {
                 ? running.encryptionFile().map(contents.keys()::get)
                 : Optional.of(EncryptionConfig.of(cluster, EncryptionConfig.PLAIN));
         if (encryption.filter(OwnEncryption::needsKms).isPresent()) {
-            throw refused(
-                    "its Secrets need a KMS plugin, which a rehearsal cannot reach: restore it onto spare hosts instead");
+            throw refused(ErrorCode.UNSUPPORTED, "its Secrets need a KMS plugin, which a rehearsal cannot reach: restore it onto spare hosts instead");
         }
         encryption.ifPresent(file -> keys.put(RehearsalHost.ENCRYPTION, file));
         return keys;

@@ -2,9 +2,10 @@ package io.kha.internal.operations;
 
 import io.kha.Backup;
 import io.kha.Cluster;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.document.PlanCodes;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
@@ -15,7 +16,7 @@ import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreWarnings;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Sha256;
-import io.kha.internal.util.Lists;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -82,7 +83,7 @@ public final class Restores implements AutoCloseable {
     }
 
     private static Plan with(Plan plan, List<Problem> warnings) {
-        return plan.with(plan.steps(), Lists.concat(plan.problems(), warnings), plan.executions());
+        return PlanCodes.adding(plan, Diagnostics.all(ErrorCode.UNSAFE_CHANGE, warnings));
     }
 
     public Plan plan(Cluster cluster, Job apply, Backup backup) throws InterruptedException {
@@ -106,7 +107,7 @@ public final class Restores implements AutoCloseable {
             readFor = cluster;
             return plan(restore, members, apply);
         } catch (IOException e) {
-            throw new KhaException(
+            throw ErrorCode.INVALID_FILE.exception(
                     BackupFile.name(backup) + " cannot be restored ("
                             + BackupFile.cause(e)
                             + "): " + BackupFile.remedy(e),
@@ -132,7 +133,7 @@ public final class Restores implements AutoCloseable {
     Restore named(List<String> arguments, Cluster cluster) {
         return Restore.named(arguments, readFor != null && SameCluster.is(readFor, cluster) ? last : Optional.empty())
                 .orElseThrow(
-                        () -> new KhaException("the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(cluster)));
+                        () -> ErrorCode.INVALID_CALL.exception("the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(cluster)));
     }
 
     @Override
@@ -145,7 +146,7 @@ public final class Restores implements AutoCloseable {
                 old.close();
             }
         } catch (IOException e) {
-            throw new KhaException("a temporary copy of a snapshot cannot be removed: " + e, e);
+            throw ErrorCode.LOCAL_IO.exception("a temporary copy of a snapshot cannot be removed: " + e, e);
         }
     }
 }

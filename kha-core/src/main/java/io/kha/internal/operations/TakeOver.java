@@ -1,13 +1,15 @@
 package io.kha.internal.operations;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostLocks;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.ErrorCodes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -27,7 +29,7 @@ public final class TakeOver {
                 .distinct()
                 .toList();
         if (!others.isEmpty()) {
-            throw new KhaException(others.stream()
+            throw ErrorCode.OTHER_CLUSTER.exception(others.stream()
                     .map(problem -> "\n  - " + problem)
                     .collect(Collectors.joining("", "no host was taken over:", "")));
         }
@@ -37,7 +39,9 @@ public final class TakeOver {
                 .toList();
         var failed = new HostLocks(engine.connections()).takeOver(hosts);
         if (!failed.isEmpty()) {
-            throw new KhaException("some hosts were not taken over: " + String.join("; ", failed)
+            var reasons = new ArrayList<String>();
+            failed.forEach((host, why) -> reasons.add(host.name() + " (" + why.getMessage() + ")"));
+            throw ErrorCodes.causedBy(List.copyOf(failed.values()), "some hosts were not taken over: " + String.join("; ", reasons)
                     + ": make them reachable, then " + Remedy.TAKE_OVER_AGAIN.in(cluster));
         }
         return hosts;

@@ -1,5 +1,6 @@
 package io.kha.internal.pki;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 
 /** Thrown for a certificate or key that cannot be read. The message shows none of its text. */
@@ -7,6 +8,6 @@ public final class BadPemException extends KhaException {
     private static final long serialVersionUID = 1L;
 
     public BadPemException(String message) {
-        super(message);
+        super(ErrorCode.CERTIFICATE_PROBLEM, message);
     }
 }

@@ -1,6 +1,6 @@
 package io.kha.internal.pki;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -92,7 +92,7 @@ public final class Issuer {
         var ca = Certificates.first(authority.certificate());
         var end = earlier(now.plus(request.validity()), ca.getNotAfter().toInstant());
         if (!end.isAfter(now)) {
-            throw new KhaException("the CA \"" + ca.getSubjectX500Principal().getName() + "\" expired at "
+            throw ErrorCode.CERTIFICATE_PROBLEM.exception("the CA \"" + ca.getSubjectX500Principal().getName() + "\" expired at "
                     + ca.getNotAfter().toInstant() + " and can no longer sign certificates; give or make a new CA");
         }
         var subject = new X500NameBuilder(BCStyle.INSTANCE);

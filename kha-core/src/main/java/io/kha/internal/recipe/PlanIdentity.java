@@ -1,16 +1,17 @@
 package io.kha.internal.recipe;
 
-import io.kha.Failure;
+import io.kha.ErrorCode;
 import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.document.PlanCodes;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.HostReset;
 import io.kha.internal.step.Refusal;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -23,17 +24,17 @@ public final class PlanIdentity {
     /** Gives a plan its cluster's identity, and warns of hosts that its recipe would reset if they were that cluster's. */
     public static Plan identified(Plan plan, Recipe recipe, Fleet fleet) {
         var ownership = new Ownership(fleet);
-        var problems = new ArrayList<>(plan.problems());
+        var warnings =
         recipe.placements().stream()
                 .filter(placement -> placement.step() instanceof HostReset)
                 .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
                 .flatMap(host -> ownership.whyNotReset(host).stream())
-                .filter(why -> problems.stream()
+                .filter(why -> plan.problems().stream()
                         .noneMatch(problem ->
                                 problem.what().equals(why.what()) && problem.severity() == Problem.Severity.ERROR))
-                .forEach(why ->
-                        problems.add(Problem.warning(why.where(), "not reset, because " + why.what(), why.remedy())));
-        return plan.with(plan.steps(), problems, plan.executions())
+                .map(why -> Problem.warning(why.where(), "not reset, because " + why.what(), why.remedy()))
+                .toList();
+        return PlanCodes.adding(plan, Diagnostics.all(ErrorCode.OTHER_CLUSTER, warnings))
                 .withIdentity(Known.orEmpty(
                                 () -> ownership.witnesses().stream().findFirst().map(ownership::of))
                         .map(identity -> identity.names().collect(Collectors.joining(" ")))
@@ -41,7 +42,7 @@ public final class PlanIdentity {
     }
 
     /** Refuses a plan that was made for another cluster than the hosts have now. */
-    public static Optional<Failure> otherCluster(Plan plan, Fleet fleet) {
+    public static Optional<Refusal> otherCluster(Plan plan, Fleet fleet) {
         var ownership = new Ownership(fleet);
         var planned = plan.identity().stream()
                 .flatMap(names -> Stream.of(names.split(" ")))
@@ -59,6 +60,7 @@ public final class PlanIdentity {
                                             .noneMatch(planned::contains);
                 })
                 .map(host -> Refusal.of(
+                        ErrorCode.OTHER_CLUSTER,
                         host.name(),
                         "plan",
                         "the plan was not made for the cluster that the hosts have now (" + ownership.of(host)

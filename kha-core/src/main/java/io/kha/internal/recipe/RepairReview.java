@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.ErrorCode;
 import io.kha.Gate;
 import io.kha.Host;
 import io.kha.Problem;
@@ -8,6 +9,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -26,7 +28,8 @@ record RepairReview(Draft plan, Fleet fleet) {
             return List.of();
         }
         var it = new RepairReview(plan, plan.fleet());
-        return Stream.concat(it.quorum().stream(), it.drains().stream()).toList();
+        var quorum = it.quorum().map(problem -> ErrorCodes.give(it.fleet, ErrorCode.ETCD_QUORUM, problem));
+        return Stream.concat(quorum.stream(), it.drains().stream()).toList();
     }
 
     private Optional<Problem> quorum() {

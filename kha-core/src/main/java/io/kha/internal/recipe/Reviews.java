@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.ErrorCode;
 import io.kha.Problem;
 import io.kha.internal.recipe.addons.ChartPorts;
 import io.kha.internal.recipe.addons.ChartsCheck;
@@ -24,6 +25,7 @@ import io.kha.internal.recipe.runtime.BoundDocker;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.RemovedApis;
 import io.kha.internal.recipe.workloads.Webhooks;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Reviewer.Review;
@@ -46,24 +48,24 @@ public final class Reviews {
             new Review(Topic.REPAIR, RepairReview::problems),
             new Review(Topic.REPAIR, RepairFirst::review),
             new Review(Topic.REPAIR, FilesFirst::review),
-            new Review(Topic.REPAIR, AddonsReview::keepChangesByHand),
-            new Review(Topic.FILES_OF_FLAGS, DriftReview::shadowed),
-            new Review(Topic.LEFTOVERS, DriftReview::edited),
+            new Review(Topic.REPAIR, ErrorCode.DRIFT, AddonsReview::keepChangesByHand),
+            new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
+            new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, DriftReview::edited),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),
-            new Review(Topic.UPGRADE, LostEdits::refusals),
+            new Review(Topic.UPGRADE, ErrorCode.UNSAFE_CHANGE, LostEdits::refusals),
             new Review(Topic.UPGRADE, VersionSkew::warnings),
             new Review(Topic.UPGRADE, plan -> RemovedApis.warnings(plan.fleet())),
             new Review(Topic.ADDONS, plan -> AddonsSpared.warnings(plan.fleet())),
             new Review(Topic.ADDONS, plan -> OlderCharts.warnings(plan.fleet())),
             new Review(Topic.ADDONS, AddonsReview::hooks),
-            new Review(Topic.ADDONS, NetworkProblems::of),
+            new Review(Topic.ADDONS, ErrorCode.NETWORK_PROBLEM, NetworkProblems::of),
             new Review(Topic.ADDONS, plan -> ChartPorts.warnings(plan.fleet())),
             new Review(Topic.ADDONS, RefusedPods::warnings),
             new Review(Topic.ADDONS, EndingNamespaces::warnings),
             new Review(Topic.ADDONS, plan -> ChartsCheck.warnings(plan.fleet())),
-            new Review(Topic.DISRUPTION, plan -> WorkersBehind.warnings(plan.fleet())),
+            new Review(Topic.DISRUPTION, ErrorCode.VERSION_SKEW, plan -> WorkersBehind.warnings(plan.fleet())),
             new Review(Topic.DISRUPTION, Outages::warnings),
             new Review(Topic.DISRUPTION, BoundDocker::warnings),
             new Review(Topic.DISRUPTION, Webhooks::warnings),
@@ -86,7 +88,7 @@ public final class Reviews {
                 RenewalRecipe.is(plan.recipe())
                         ? List.of(
                                 new Review(Topic.REPAIR, FilesFirst::ofRenewal),
-                                new Review(Topic.FILES_OF_FLAGS, DriftReview::shadowed),
+                                new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
                                 new Review(Topic.DISRUPTION, Outages::warnings))
                         : OF_EVERY_PLAN);
         for (var placement : plan.recipe().placements()) {
@@ -100,12 +102,11 @@ public final class Reviews {
         var problems = new ArrayList<Problem>();
         var errors = refused;
         for (var review : reviews) {
-            if (!review.topic().yieldsToErrors()) {
-                problems.addAll(review.problems().apply(plan));
-                errors |= problems.stream().anyMatch(problem -> problem.severity() == Problem.Severity.ERROR);
-            } else if (!errors) {
-                problems.addAll(review.problems().apply(plan));
+            boolean yields = review.topic().yieldsToErrors();
+            if (!yields || !errors) {
+                review.problems().apply(plan).forEach(it -> problems.add(ErrorCodes.give(plan.fleet(), review.code(), it)));
             }
+            errors |= !yields && problems.stream().anyMatch(problem -> problem.severity() == Problem.Severity.ERROR);
         }
         return problems;
     }

@@ -50,8 +50,8 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
                 .toList();
     }
 
-    /** Whether a step is kha's. A user's step may wrap one and have its id. */
-    public static boolean isOwn(Step step) {
+    /** Whether a step or check is kha's. A user's step may wrap one and have its id. */
+    public static boolean isOwn(Object step) {
         return Stream.of("io.kha.internal.", "io.kha.k8s.internal.")
                 .anyMatch(step.getClass().getName()::startsWith);
     }

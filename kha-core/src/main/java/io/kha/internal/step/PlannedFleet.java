@@ -1,8 +1,10 @@
 package io.kha.internal.step;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.step.Fleet;
+import io.kha.transport.TransportException;
 import java.util.Optional;
 
 /** A fleet that shows the changes of a plan's earlier steps as if they were made. */
@@ -21,6 +23,12 @@ public interface PlannedFleet extends Fleet {
 
     /** The error about a host that is left out because another cluster has it. */
     Optional<Problem> foreign(Host host);
+
+    /** See {@link ErrorCodes#give}. */
+    Problem coded(ErrorCode code, Problem problem);
+
+    /** Why a host that was asked does not answer. */
+    Optional<TransportException> trouble(Host host);
 
     static boolean postpones(Fleet fleet, String step) {
         return fleet instanceof PlannedFleet planned && planned.postpones(step);

@@ -1,12 +1,28 @@
 package io.kha.internal.step;
 
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Failure;
+import io.kha.internal.util.Diagnostics;
+import java.util.List;
 
-/** The failure of an apply that stops without any operation having failed. */
-public final class Refusal {
-    private Refusal() {}
+/** Why an apply does not go on: in words for people, and with codes for programs. */
+public record Refusal(Failure failure, List<Diagnostic> diagnostics) {
+    /** For an apply that stops without any operation having failed. */
+    public static Refusal of(ErrorCode code, String host, String step, String said, String remedy) {
+        return of(code, new Failure(host, step, "", -1, said, remedy));
+    }
 
-    public static Failure of(String host, String step, String said, String remedy) {
-        return new Failure(host, step, "", -1, said, remedy);
+    public static Refusal of(ErrorCode code, Failure it) {
+        var what = it.operation().isEmpty() ? it.said() : it.operation() + ": " + it.said();
+        return new Refusal(it, List.of(Diagnostics.error(code, it.host(), what, it.remedy())));
+    }
+
+    public ErrorCode code() {
+        return Diagnostics.code(diagnostics);
+    }
+
+    public Refusal worded(ErrorCode code, String said, String remedy) {
+        return of(code,  new Failure(failure.host(), failure.step(), failure.operation(), failure.exit(), said, remedy));
     }
 }

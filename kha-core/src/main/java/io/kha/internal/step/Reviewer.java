@@ -1,5 +1,6 @@
 package io.kha.internal.step;
 
+import io.kha.ErrorCode;
 import io.kha.Outcome;
 import io.kha.PlannedStep;
 import io.kha.Problem;
@@ -16,7 +17,11 @@ import java.util.function.Function;
 public interface Reviewer {
     Review review();
 
-    record Review(Topic topic, Function<Draft, List<Problem>> problems) {}
+    record Review(Topic topic, ErrorCode code, Function<Draft, List<Problem>> problems) {
+        public Review(Topic topic, Function<Draft, List<Problem>> problems) {
+            this(topic, topic.usualCode(), problems);
+        }
+    }
 
     /**
      * A plan whose steps have all decided.
@@ -59,6 +64,21 @@ public interface Reviewer {
         PURGE,
         OPERATION,
         PORTS;
+
+        private ErrorCode usualCode() {
+            return switch (this) {
+                case ROOT_CAUSE, EXISTING_ETCD -> ErrorCode.ETCD_PROBLEM;
+                case NEWER_KHA, UPGRADE -> ErrorCode.VERSION_SKEW;
+                case FILES_TO_SEND -> ErrorCode.INVALID_DEFINITION;
+                case ROTATION, REPAIR -> ErrorCode.UNFINISHED_WORK;
+                case FILES_OF_FLAGS, PACKAGES -> ErrorCode.HOST_UNFIT;
+                case NETWORK, PORTS -> ErrorCode.NETWORK_PROBLEM;
+                case OTHER_INSTALLERS, IMAGES, TAINTS -> ErrorCode.NODE_PROBLEM;
+                case LEFTOVERS, DISRUPTION, RESET, PURGE, OPERATION -> ErrorCode.UNSAFE_CHANGE;
+                case ADDONS -> ErrorCode.ADDON_PROBLEM;
+                case ADOPTION -> ErrorCode.DRIFT;
+            };
+        }
 
         /** Whether a refused plan goes without this topic, because an error may say the same in other words. */
         public boolean yieldsToErrors() {

@@ -1,5 +1,6 @@
 package io.kha.internal.step;
 
+import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.internal.step.Brief.Rank;
 import java.util.AbstractList;
@@ -10,8 +11,20 @@ import java.util.function.Predicate;
  * A finding with what a report has to know of it, so that nothing depends on its words.
  *
  * @param cause names what other checks may have met too, and a report tells once; empty for none
+ * @param code {@link ErrorCode#UNKNOWN} for the one that follows from the sign, or else from the check
  */
-public record Symptom(Finding finding, Sign sign, String cause, Brief brief) {
+public record Symptom(Finding finding, Sign sign, String cause, Brief brief, ErrorCode code) {
+    public Symptom {
+        if (code.equals(ErrorCode.UNKNOWN)) {
+            code = switch (sign) {
+                case DIFFERS, OTHER_ENDPOINT -> ErrorCode.DRIFT;
+                case UNBUILT -> ErrorCode.NOT_BUILT;
+                case NO_QUORUM -> ErrorCode.ETCD_QUORUM;
+                default -> ErrorCodes.usual(finding.check());
+            };
+        }
+    }
+
     public enum Sign {
         NONE,
         /** The cluster only differs from its definition, which says nothing of how well it works. */
@@ -29,7 +42,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief) {
     }
 
     public Symptom(Finding finding, Sign sign, String cause) {
-        this(finding, sign, cause, Brief.of(finding));
+        this(finding, sign, cause, Brief.of(finding), ErrorCode.UNKNOWN);
     }
 
     public Symptom(Finding finding) {
@@ -86,9 +99,13 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief) {
         return sign == other || (sign == Sign.OTHER_ENDPOINT && other == Sign.DIFFERS);
     }
 
+    public Symptom coded(ErrorCode other) {
+        return new Symptom(finding, sign, cause, brief, other);
+    }
+
     public Symptom worded(String what, String remedy) {
         return new Symptom(
-                new Finding(finding.severity(), finding.check(), finding.host(), what, remedy), sign, cause, brief);
+                new Finding(finding.severity(), finding.check(), finding.host(), what, remedy), sign, cause, brief, code);
     }
 
     /** Marks this as a root cause, whose own words are short enough for the top of a report. */
@@ -102,12 +119,12 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief) {
 
     public Symptom root(Rank rank, List<String> hosts, String what, String next) {
         return new Symptom(
-                finding, sign, cause, new Brief(rank, hosts, what, next, brief.detail(), brief.consequences()));
+                finding, sign, cause, new Brief(rank, hosts, what, next, brief.detail(), brief.consequences()), code);
     }
 
     /** Counts more consequences. */
     public Symptom explaining(int more) {
-        return new Symptom(finding, sign, cause, brief.explaining(more));
+        return new Symptom(finding, sign, cause, brief.explaining(more), code);
     }
 
     /** What this adds to the consequences of its own cause. */

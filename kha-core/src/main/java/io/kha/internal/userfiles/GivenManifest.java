@@ -1,6 +1,7 @@
 package io.kha.internal.userfiles;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.util.GivenText;
@@ -14,6 +15,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,8 +29,9 @@ import org.yaml.snakeyaml.error.YAMLException;
  * @param source the file or the URL; empty for a given text
  * @param text empty if it could not be had
  * @param trouble why it could not be had or is no manifest; else empty
+ * @param code the kind of that trouble
  */
-public record GivenManifest(String source, String text, String trouble) {
+public record GivenManifest(String source, String text, String trouble, ErrorCode code) {
     public static final int LIMIT = YamlDocuments.LONGEST;
 
     /** Begins the trouble of a URL that did not answer. A definition has its troubles only as texts. */
@@ -37,6 +40,10 @@ public record GivenManifest(String source, String text, String trouble) {
     private static final Pattern COMMENT = Pattern.compile("\\s*+(---)?\\s*+(#.*)?");
     private static final int CONNECT = 10_000;
     private static final int READ = 30_000;
+
+    public GivenManifest(String source, String text, String trouble) {
+        this(source, text, trouble, ErrorCode.INVALID_DEFINITION);
+    }
 
     /** A text. It ends with a line end, by which a definition tells it from the name of a file. */
     public static GivenManifest of(String text) {
@@ -181,7 +188,8 @@ public record GivenManifest(String source, String text, String trouble) {
             connection.setReadTimeout(READ);
             int status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK) {
-                return new GivenManifest(source, "", shown + " answered " + status);
+                var code = status == 429 || status >= 500 ? ErrorCode.DOWNLOAD_FAILED : ErrorCode.DOWNLOAD_REFUSED;
+                return new GivenManifest(source, "", shown + " answered " + status, code);
             }
             try (var in = connection.getInputStream()) {
                 var bytes = in.readNBytes(LIMIT + 1);
@@ -190,7 +198,8 @@ public record GivenManifest(String source, String text, String trouble) {
                         : of(source, bytes, "");
             }
         } catch (IOException | IllegalArgumentException e) {
-            return new GivenManifest(source, "", NOT_DOWNLOADED + shown + " (" + Logins.masked(e.toString()) + ")");
+            var code = e.getCause() instanceof CertificateException ? ErrorCode.DOWNLOAD_REFUSED : ErrorCode.DOWNLOAD_FAILED;
+            return new GivenManifest(source, "", NOT_DOWNLOADED + shown + " (" + Logins.masked(e.toString()) + ")", code);
         }
     }
 

@@ -54,6 +54,11 @@ public final class LateManifest {
         return given;
     }
 
+    /** Empty if the URL has not been asked. */
+    public synchronized Optional<GivenManifest> known() {
+        return Optional.ofNullable(given);
+    }
+
     public String text() {
         return get().text();
     }

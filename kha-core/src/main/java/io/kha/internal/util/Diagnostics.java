@@ -2,14 +2,29 @@ package io.kha.internal.util;
 
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.KhaException;
 import io.kha.Problem;
+import io.kha.step.UnknownRead;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Makes diagnostics, and finds the one code for several. */
 public final class Diagnostics {
+    /** These are never the consequence of a host that does not answer, and no retry cures them. */
+    private static final Set<ErrorCode> LASTING = Set.of(
+            ErrorCode.HOST_KEY,
+            ErrorCode.AUTHENTICATION_FAILED,
+            ErrorCode.HOST_REFUSED,
+            ErrorCode.PROTOCOL_ERROR,
+            ErrorCode.HOST_UNFIT,
+            ErrorCode.INVALID_DEFINITION,
+            ErrorCode.NOT_ALLOWED,
+            ErrorCode.MISSING_DEPENDENCY,
+            ErrorCode.OTHER_CLUSTER);
+
     private Diagnostics() {}
 
     /** An error whose text may have several lines. */
@@ -32,11 +47,19 @@ public final class Diagnostics {
                 .toList();
     }
 
-    /** The code of the first error that a retry does not cure, or else of the first. */
+    public static ErrorCode code(Throwable cause, ErrorCode otherwise) {
+        var code = cause instanceof KhaException e
+                ? e.code()
+                : cause instanceof UnknownRead u ? u.code() : ErrorCode.UNKNOWN;
+        return code.equals(ErrorCode.UNKNOWN) ? otherwise : code;
+    }
+
+    /** The code of the likely cause. Silent hosts come first in all lists, and a silent API has its cause elsewhere. */
     public static ErrorCode code(List<Diagnostic> all) {
         return all.stream()
                 .min(Comparator.comparing(Diagnostic::severity)
-                        .thenComparing(it -> it.code().retryable()))
+                        .thenComparing(it -> !LASTING.contains(it.code()))
+                        .thenComparing(it -> it.code().equals(ErrorCode.API_UNAVAILABLE)))
                 .map(Diagnostic::code)
                 .orElse(ErrorCode.UNKNOWN);
     }

@@ -3,7 +3,7 @@ package io.kha.internal.util;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import java.lang.ref.SoftReference;
 import java.util.AbstractMap;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ public final class LazySchemas {
                 public Set<Map.Entry<String, JsonNode>> entrySet() {
                     var all = Objects.requireNonNullElseGet(parsed.get(), parents);
                     if (all.size() <= index) {
-                        throw new KhaException(
+                        throw ErrorCode.UNSUPPORTED.exception(
                                 "the schema of an add-on's CRD is too large or too deep to read: install that CRD without kha");
                     }
                     parsed = new SoftReference<>(all);

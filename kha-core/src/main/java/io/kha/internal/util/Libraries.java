@@ -3,6 +3,7 @@ package io.kha.internal.util;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.step.ClusterApi;
 import java.lang.module.ModuleDescriptor;
@@ -127,7 +128,7 @@ public final class Libraries {
                         .append(library.wanted())
                         .append(", found ")
                         .append(place(library.known())));
-        return new KhaException(
+        return ErrorCode.MISSING_DEPENDENCY.exception(
                 text + "; set the version in the program's build (mvn dependency:tree shows where it comes from)", e);
     }
 

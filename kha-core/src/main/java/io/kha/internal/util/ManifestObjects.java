@@ -1,5 +1,6 @@
 package io.kha.internal.util;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +17,14 @@ public final class ManifestObjects {
         try {
             YamlDocuments.ofManifest(text).forEach(document -> add(document, objects));
         } catch (UnreadableYaml e) {
-            throw new KhaException(e.about("the manifest"), e);
+            throw ErrorCode.INVALID_FILE.exception(e.about("the manifest"), e);
         }
         return objects;
     }
 
     private static void add(@Nullable Object document, List<Map<?, ?>> objects) {
         if (!(document instanceof Map<?, ?> object)) {
-            throw new KhaException(
+            throw ErrorCode.INVALID_FILE.exception(
                     "the manifest has a text or a list in place of an object: check that it is the right file");
         }
         if (text(object, "kind").endsWith("List") && object.get("items") instanceof List<?> items) {
@@ -33,7 +34,7 @@ public final class ManifestObjects {
         objects.add(object);
         for (var path : List.of("apiVersion", "kind", "metadata.name")) {
             if (text(object, path).isEmpty()) {
-                throw new KhaException("object " + objects.size() + " of the manifest has no " + path);
+                throw ErrorCode.INVALID_FILE.exception("object " + objects.size() + " of the manifest has no " + path);
             }
         }
     }

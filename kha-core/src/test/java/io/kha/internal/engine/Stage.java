@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -32,7 +33,7 @@ public final class Stage {
         this.cells = new CellBox(source);
         this.facts = new Facts(source::now, new Redactor());
         seen.forEach((host, answers) ->
-                answers.ifPresentOrElse(a -> answered(host, a), () -> facts.silent(host, "cut off")));
+                answers.ifPresentOrElse(a -> answered(host, a), () -> facts.silent(host, ErrorCode.HOST_UNREACHABLE, "cut off")));
     }
 
     /** The host answered more. */

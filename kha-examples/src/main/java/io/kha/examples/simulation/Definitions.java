@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
 import io.kha.Endpoint;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.examples.Lab;
@@ -57,6 +57,6 @@ final class Definitions {
 
     @SuppressWarnings("DoNotCallSuggester") // kha calls it for a definition that names a secret
     static Secret secret(String name) {
-        throw new KhaException("the simulation has no secret \"" + name + "\"");
+        throw ErrorCode.NOT_FOUND.exception("the simulation has no secret \"" + name + "\"");
     }
 }

@@ -1,6 +1,6 @@
 package io.kha.examples.temporal;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;
@@ -29,12 +29,12 @@ final class DefinitionChange {
     /** Refuses keys that differ from cluster to cluster, or that can hold secrets. */
     static void check(String change) {
         if (LOGIN.matcher(change).find()) {
-            throw new KhaException(
+            throw ErrorCode.INVALID_CALL.exception(
                     "the change has a URL with a login, which Temporal would store: use a URL without one");
         }
         for (var entry : mapping(change).getValue()) {
             if (!KEYS.contains(key(entry))) {
-                throw new KhaException("an upgrade cannot set \"" + key(entry) + "\": the keys are " + KEYS);
+                throw ErrorCode.INVALID_CALL.exception("an upgrade cannot set \"" + key(entry) + "\": the keys are " + KEYS);
             }
         }
     }
@@ -71,8 +71,8 @@ final class DefinitionChange {
                 return mapping;
             }
         } catch (YAMLException e) {
-            throw new KhaException("the text is not YAML: " + e.getMessage(), e);
+            throw ErrorCode.INVALID_CALL.exception("the text is not YAML: " + e.getMessage(), e);
         }
-        throw new KhaException("the change has no keys: write for example \"kubernetes: 1.37.0\"");
+        throw ErrorCode.INVALID_CALL.exception("the change has no keys: write for example \"kubernetes: 1.37.0\"");
     }
 }

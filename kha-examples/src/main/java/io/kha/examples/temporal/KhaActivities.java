@@ -2,13 +2,11 @@ package io.kha.examples.temporal;
 
 import io.kha.Cluster;
 import io.kha.Definition;
-import io.kha.DownloadFailedException;
+import io.kha.ErrorCode;
 import io.kha.FileCache;
 import io.kha.InterruptedRunException;
-import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.KhaException;
-import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Progress;
 import io.kha.Secret;
@@ -41,9 +39,9 @@ final class KhaActivities implements ClusterActivities {
     }
 
     private Proposal propose(Kha kha, ClusterSpec spec, Heartbeat heartbeat) {
-        var plan = kha.plan(cluster(spec), heartbeat::progress);
-        if (!plan.errors().isEmpty() || (plan.isEmpty() && !plan.isUpToDate())) { // no approval would help
-            throw new KhaException(plan.summary());
+        var plan = kha.plan(cluster(spec), heartbeat::progress).orThrow();
+        if (plan.isEmpty() && !plan.isUpToDate()) { // no approval would help
+            throw ErrorCode.POSTPONED.exception(plan.summary());
         }
         return Proposal.of(spec.definition(), plan);
     }
@@ -54,7 +52,7 @@ final class KhaActivities implements ClusterActivities {
             if (!unfinished) {
                 var pending = propose(kha, spec, heartbeat);
                 if (pending.kind() == Proposal.Kind.CHANGE || pending.kind() == Proposal.Kind.DESTRUCTIVE) {
-                    throw new KhaException(
+                    throw ErrorCode.UNFINISHED_WORK.exception(
                             "the cluster has pending changes: approve the plan of its nightly run first\n"
                                     + pending.summary());
                 }
@@ -70,11 +68,6 @@ final class KhaActivities implements ClusterActivities {
             var plan = Plan.read(cluster(spec), approved.json());
             var outcome = kha.apply(plan, heartbeat::progress, heartbeat.cancellation());
             heartbeat.throwIfCancelled();
-            if (outcome instanceof Outcome.Failed failed
-                    && failed.failure().step().equals("lock")) {
-                // Wait instead of takeOver: the holder may be a person, and the lock of a dead worker ends by itself.
-                throw ApplicationFailure.newFailure(failed.failure().message(), "Locked");
-            }
             return outcome.orThrow();
         });
     }
@@ -98,7 +91,7 @@ final class KhaActivities implements ClusterActivities {
 
     private Transport transport(ClusterSpec spec) {
         return Optional.ofNullable(logins.apply(spec.login()))
-                .orElseThrow(() -> new KhaException("the worker has no login \"" + spec.login()
+                .orElseThrow(() -> ErrorCode.INVALID_DEFINITION.exception("the worker has no login \"" + spec.login()
                         + "\": add the login, or define the cluster with another"));
     }
 
@@ -117,18 +110,13 @@ final class KhaActivities implements ClusterActivities {
         }
     }
 
-    /** Temporal tries again only where a server may answer next time. */
+    /** A lock is waited for, and not taken over: its holder may be a person, and that of a dead worker ends by itself. */
     static ApplicationFailure failure(KhaException e) {
-        if (e instanceof DownloadFailedException) {
-            return ApplicationFailure.newFailure(e.getMessage(), "DownloadFailed");
-        }
-        if (e instanceof InvalidClusterException invalid
-                && invalid.problems().stream()
-                        .anyMatch(problem -> problem.where().endsWith("network.manifest"))) {
-            // The manifest was good when the cluster was defined.
-            return ApplicationFailure.newFailure(e.getMessage(), "ManifestUnavailable");
-        }
-        return ApplicationFailure.newNonRetryableFailure(
-                e.getMessage(), e.getClass().getSimpleName());
+        // tag::retry[]
+        return e.retryable()
+                ? ApplicationFailure.newFailure(e.getMessage(), e.code().id())
+                : ApplicationFailure.newNonRetryableFailure(
+                        e.getMessage(), e.code().id());
+        // end::retry[]
     }
 }

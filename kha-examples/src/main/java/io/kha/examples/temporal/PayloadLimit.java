@@ -1,6 +1,6 @@
 package io.kha.examples.temporal;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.temporal.common.converter.DefaultDataConverter;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ final class PayloadLimit {
                 .mapToLong(payload -> payload.getSerializedSize())
                 .sum();
         if (size > BYTES) {
-            throw new KhaException(String.format(
+            throw ErrorCode.UNSUPPORTED.exception(String.format(
                     Locale.ROOT,
                     "%s would take %,d bytes in Temporal, but the limit is %,d: give a network's manifest as a file instead of as"
                             + " text; for hundreds of hosts, add them in several parts, or use another network than Cni.bridge",

@@ -2,8 +2,8 @@ package io.kha.internal.recipe.addons;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
@@ -136,7 +136,7 @@ record Rendering(
         try (var in = new GZIPInputStream(new ByteArrayInputStream(packed.reveal()))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new KhaException(file(chart).path() + " on " + master + " is damaged: delete it", e);
+            throw ErrorCode.UNREADABLE_STATE.exception(file(chart).path() + " on " + master + " is damaged: delete it", e);
         }
     }
 

@@ -5,7 +5,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Secret;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.ChartValues;
@@ -390,7 +390,7 @@ final class Revision {
             var packed = base64.decode(base64.decode(secret.at("/data/release").asText()));
             return JSON.readValue(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16), ObjectNode.class);
         } catch (IOException | IllegalArgumentException e) { // its message may quote values
-            throw new KhaException("the Secret " + ObjectConditions.name(secret)
+            throw ErrorCode.UNREADABLE_STATE.exception("the Secret " + ObjectConditions.name(secret)
                     + " is not a record of Helm's that kha can read: delete that Secret");
         }
     }

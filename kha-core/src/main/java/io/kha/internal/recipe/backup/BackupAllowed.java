@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.backup;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
@@ -37,7 +37,7 @@ public final class BackupAllowed {
         var members = fleet.answering(cluster.etcdMembers());
         var healthy = EtcdMember.healthyAmong(members, fleet);
         require(fleet, healthy.isEmpty() ? members : healthy);
-        refuse(EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());
+        refuse(ErrorCode.ETCD_PROBLEM, EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());
     }
 
     /**
@@ -47,11 +47,11 @@ public final class BackupAllowed {
      */
     public static void require(Fleet fleet, List<Host> sources) {
         var cluster = fleet.cluster();
-        refuse(Where.mastersAndEtcd(cluster).stream()
+        refuse(ErrorCode.OTHER_CLUSTER, Where.mastersAndEtcd(cluster).stream()
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .distinct()
                 .toList());
-        refuse(fleet.answering(sources).stream()
+        refuse(ErrorCode.ETCD_PROBLEM, fleet.answering(sources).stream()
                 .flatMap(host -> EtcdData.trouble(fleet.seen(host), fleet).stream())
                 .map(BackupAllowed::error)
                 .toList());
@@ -61,12 +61,12 @@ public final class BackupAllowed {
         return Problem.error(why.where(), why.what(), why.remedy());
     }
 
-    private static void refuse(List<Problem> problems) {
+    private static void refuse(ErrorCode code, List<Problem> problems) {
         if (!problems.isEmpty()) {
             var places = new LinkedHashMap<List<String>, List<String>>(); // one cause on several hosts is said once
             problems.forEach(it -> places.computeIfAbsent(List.of(it.what(), it.remedy()), cause -> new ArrayList<>())
                     .add(it.where()));
-            throw new KhaException(places.entrySet().stream()
+            throw code.exception(places.entrySet().stream()
                     .map(it -> "\n  - "
                             + Problem.error(
                                     String.join(", ", it.getValue()),

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.Kubeadm;
 import io.kha.Rotation;
 import io.kha.Secret;
@@ -23,6 +23,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -148,14 +149,14 @@ public record BackupContents(
         var cluster = fleet.cluster();
         var masters = masters(fleet).stream().map(fleet::seen).toList();
         if (masters.isEmpty()) {
-            throw new KhaException("no backup was made, because no master of " + cluster.name()
+            throw ErrorCodes.lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, "no backup was made, because no master of " + cluster.name()
                     + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first."
                     + " If the cluster was never built to its end, or its reset was interrupted, restore a backup or finish with "
                     + Remedy.RESET.in(fleet));
         }
         var first = masters.get(0);
         if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {
-            throw new KhaException("no backup was made, because " + first.host()
+            throw ErrorCode.INVALID_DEFINITION.exception("no backup was made, because " + first.host()
                     + (cluster.binaries().isPresent()
                             ? " was made by kubeadm, but the definition has binaries"
                             : " was made from binaries, but the definition has none")
@@ -166,7 +167,7 @@ public record BackupContents(
                         && lacking(master, cluster).isEmpty())
                 .findFirst()
                 .orElseThrow(
-                        () -> new KhaException(
+                        () -> ErrorCode.BACKUP_PROBLEM.exception(
                                 "no backup was made, because a restore would need "
                                         + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
                                         + " does not have as a regular file, and no other master that answers has all keys: put the file there, and make the backup again"));

@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.backup;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Notes;
@@ -17,6 +17,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -95,7 +96,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
         return fleet.cluster().etcdMembers().stream()
                 .filter(host -> isCurrent(host, fleet, inventory))
                 .findFirst()
-                .orElseThrow(() -> new KhaException(knownCause
+                .orElseThrow(() -> ErrorCodes.lacking(fleet, fleet.cluster().etcdMembers(), ErrorCode.ETCD_QUORUM, knownCause
                         .get()
                         .orElseGet(() -> "no member of etcd is healthy, so a backup could be out of date: "
                                 + SurvivingMembers.repair(fleet)

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Secret;
@@ -100,6 +101,6 @@ public record TimerSnapshot(SnapshotName name, Host member) {
     }
 
     private KhaException refused(String why) {
-        return new KhaException("the snapshot " + name + " on " + member + " cannot be used, because " + why);
+        return ErrorCode.BACKUP_PROBLEM.exception("the snapshot " + name + " on " + member + " cannot be used, because " + why);
     }
 }

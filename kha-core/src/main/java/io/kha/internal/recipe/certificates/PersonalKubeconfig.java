@@ -1,12 +1,13 @@
 package io.kha.internal.recipe.certificates;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Secret;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Source;
@@ -44,7 +45,7 @@ public final class PersonalKubeconfig {
     public static Secret of(LeafRequest request, Fleet fleet, Source source) {
         var cluster = fleet.cluster();
         if (OutsideAuthority.outside(cluster)) {
-            throw new KhaException("an outside authority signs for " + cluster.name()
+            throw ErrorCode.UNSUPPORTED.exception("an outside authority signs for " + cluster.name()
                     + ": ask that authority for the person's certificate");
         }
         for (var master : fleet.answering(cluster.masters())) {
@@ -60,7 +61,7 @@ public final class PersonalKubeconfig {
                         leaf);
             }
         }
-        throw new KhaException("no master of " + cluster.name() + " that answers has " + KEY.path()
+        throw ErrorCodes.lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, "no master of " + cluster.name() + " that answers has " + KEY.path()
                 + ": apply a plan first, or check the masters");
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -11,6 +12,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -69,7 +71,9 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
         var cluster = fleet.cluster();
         if (fleet.answering(cluster.etcdMembers()).size()
                 < cluster.etcdMembers().size()) {
-            return Decision.refused(
+            return ErrorCodes.refused(
+                    fleet,
+                    ErrorCode.ETCD_QUORUM,
                     "etcd",
                     "a member is to be added while others do not answer",
                     Repairs.wayBackAmong(cluster.etcdMembers(), fleet));
@@ -93,7 +97,9 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
                 .toList();
         if (dead.size() >= voters.size() + live.size()
                 && voters.stream().noneMatch(m -> EtcdMember.of(m, fleet).mayServe(fleet.seen(m)))) {
-            return Decision.refused(
+            return ErrorCodes.refused(
+                    fleet,
+                    ErrorCode.ETCD_QUORUM,
                     "etcd", "a member is to be added, but etcd has no quorum", SurvivingMembers.remedy(fleet));
         }
         var etcdctl = Etcdctl.apart(seen, fleet);

@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
@@ -13,6 +13,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
@@ -161,7 +162,7 @@ public final class SurvivingMembers {
         }
         var best = logs.entrySet().stream().max(Map.Entry.comparingByValue(EtcdLog.NEWER));
         if (own == null || best.isEmpty()) {
-            throw new KhaException("no backup was made, because " + name
+            throw ErrorCodes.lacking(fleet, List.of(named), ErrorCode.ETCD_PROBLEM, "no backup was made, because " + name
                     + (fleet.answers(named)
                             ? " has no log of this cluster's etcd in " + EtcdFolder.path(cluster)
                             : " does not answer")
@@ -172,7 +173,7 @@ public final class SurvivingMembers {
         }
         if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
             var newer = best.get().getKey();
-            throw new KhaException("no backup was made, because the surviving member " + newer + " has newer data than "
+            throw ErrorCode.UNSAFE_CHANGE.exception("no backup was made, because the surviving member " + newer + " has newer data than "
                     + name + ": call " + Remedy.BACKUP_FROM.in(fleet, newer)
                     + ". If that data turns out to be damaged, move "
                     + EtcdFolder.path(cluster) + " aside on " + newer + ", and take " + name);

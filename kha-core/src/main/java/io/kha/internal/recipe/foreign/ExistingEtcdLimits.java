@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.foreign;
 
 import io.kha.Cluster;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
@@ -27,7 +27,7 @@ public final class ExistingEtcdLimits {
     /** Fails for an existing etcd, which may hold more than this cluster. */
     public static void requireOwnEtcd(Cluster cluster) {
         if (cluster.etcd().existing().isPresent()) {
-            throw new KhaException("kha neither backs up nor restores an existing etcd, which " + cluster.name()
+            throw ErrorCode.UNSUPPORTED.exception("kha neither backs up nor restores an existing etcd, which " + cluster.name()
                     + " has: use etcd's own snapshots, and keep a copy of " + PkiFiles.FOLDER + " of one master");
         }
     }

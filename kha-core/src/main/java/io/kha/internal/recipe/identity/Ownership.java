@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.identity;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
@@ -260,7 +260,7 @@ public final class Ownership {
         var ownership = new Ownership(fleet);
         Known.orEmpty(() -> ownership.mixedMasters().or(() -> ownership.reusedMasters(false)))
                 .ifPresent(why -> {
-                    throw new KhaException(why.what() + ": " + why.remedy());
+                    throw ErrorCode.OTHER_CLUSTER.exception(why.what() + ": " + why.remedy());
                 });
     }
 

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.renewal;
 
+import io.kha.ErrorCode;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.SettingsKept;
@@ -17,6 +18,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.Release;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
@@ -50,8 +52,8 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
         var cluster = fleet.cluster();
         var foreign = Ownership.refusal(seen.host(), fleet);
         if (foreign.isPresent()) {
-            return Decision.refused(
-                    foreign.get().where(), foreign.get().what(), foreign.get().remedy());
+            var why = foreign.get();
+            return ErrorCodes.refused(fleet, ErrorCode.OTHER_CLUSTER, why.where(), why.what(), why.remedy());
         }
         if (cluster.binaries().isEmpty() && !Release.of(cluster).isMaintained()) {
             return Decision.refused(

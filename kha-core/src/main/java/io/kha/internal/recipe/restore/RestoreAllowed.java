@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -10,6 +11,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
@@ -40,19 +42,21 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
         var host = seen.host();
         var ownership = new Ownership(fleet);
         var inUse = Ownership.hasName(host, fleet) && ownership.isInUse(host);
-        return (inUse ? otherCluster(host, ownership).or(() -> formerMembers(seen, fleet)) : Optional.<Decision>empty())
+        return (inUse ? otherCluster(host, ownership, fleet).or(() -> formerMembers(seen, fleet)) : Optional.<Decision>empty())
                 .or(() -> host.equals(fleet.cluster().masters().get(0)) ? formerMasters(fleet) : Optional.empty())
                 .orElseGet(Decision::satisfied);
     }
 
-    private Optional<Decision> otherCluster(Host host, Ownership ownership) {
+    private Optional<Decision> otherCluster(Host host, Ownership ownership, Fleet fleet) {
         var has = ownership.of(host);
         var first = ownership.witnesses().get(0);
         if (has.isNotFrom(backup)) {
-            return Optional.of(otherBackup(host, ownership, backup));
+            return Optional.of(otherBackup(host, ownership, backup, fleet));
         }
         if (ownership.masters().isEmpty() && has.mayBeUnrelatedTo(backup) || has.differsFrom(ownership.of(first))) {
-            return Optional.of(Decision.refused(
+            return Optional.of(ErrorCodes.refused(
+                    fleet,
+                    ErrorCode.OTHER_CLUSTER,
                     host.name(),
                     has.trustsOthers(backup)
                             ? "the host does not trust the backup's authorities: it belongs to another cluster, or they were rotated since"
@@ -62,8 +66,10 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
         return Optional.empty();
     }
 
-    static Decision otherBackup(Host host, Ownership ownership, ClusterIdentity backup) {
-        return Decision.refused(
+    static Decision otherBackup(Host host, Ownership ownership, ClusterIdentity backup, Fleet fleet) {
+        return ErrorCodes.refused(
+                fleet,
+                ErrorCode.OTHER_CLUSTER,
                 host.name(),
                 "the host belongs to another cluster (" + ownership.of(host) + ") than the backup (" + backup + ")",
                 "take a backup of the host's own cluster, or restore onto other hosts");

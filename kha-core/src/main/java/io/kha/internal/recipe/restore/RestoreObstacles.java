@@ -29,7 +29,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                 .of(host)
                 .isNotFrom(restore.contents().identity()))) {
             return Optional.of(RestoreAllowed.otherBackup(
-                    ownership.witnesses().get(0), ownership, restore.contents().identity()));
+                    ownership.witnesses().get(0), ownership, restore.contents().identity(), fleet));
         }
         var reasons = new RestoreReasons();
         missing(reasons);

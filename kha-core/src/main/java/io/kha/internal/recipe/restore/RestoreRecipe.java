@@ -4,7 +4,7 @@ import static io.kha.step.Placement.on;
 import static io.kha.step.Placement.onApi;
 
 import io.kha.Cluster;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.TimerSet;
@@ -79,7 +79,7 @@ public final class RestoreRecipe {
                 StepId.KUBEADM_JOIN_CONTROL_PLANE.id(),
                 StepId.KUBEADM_JOIN.id());
         if (!ids.containsAll(needed)) {
-            throw new KhaException("a restore needs a recipe with the standard steps " + String.join(", ", needed));
+            throw ErrorCode.INVALID_RECIPE.exception("a restore needs a recipe with the standard steps " + String.join(", ", needed));
         }
         var all = new ArrayList<Placement>();
         var barrier = new String[0];

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.restore;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Loss;
@@ -27,6 +28,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
@@ -146,7 +148,9 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                 ? progress.diskRefusal()
                 : Optional.<Decision>empty();
         if (disks.isEmpty() && restore.isVoid(fleet)) {
-            return Optional.of(Decision.refused(
+            return Optional.of(ErrorCodes.refused(
+                    fleet,
+                    ErrorCode.STALE_PLAN,
                     "restore",
                     "the plan is out of date: a later restore has begun, this one was undone or has gone on, or a member has lost its data",
                     "make a new plan; " + Remedy.PLAN.in(fleet) + " tells which"));

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.rotation;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Problem;
@@ -24,6 +25,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -79,8 +81,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         var note = RotationNote.of(fleet);
         var foreign = seen.host().equals(Fleet.API) ? Optional.<Problem>empty() : Ownership.refusal(seen.host(), fleet);
         if (foreign.isPresent()) {
-            return Decision.refused(
-                    foreign.get().where(), foreign.get().what(), foreign.get().remedy());
+            var why = foreign.get();
+            return ErrorCodes.refused(fleet, ErrorCode.OTHER_CLUSTER, why.where(), why.what(), why.remedy());
         }
         var stale = cluster.masters().contains(seen.host()) ? StaleMasters.refusal(fleet) : Optional.<Decision>empty();
         if (stale.isPresent()) {

@@ -3,7 +3,7 @@ package io.kha.internal.recipe.settings;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Unfinished;
@@ -86,10 +86,10 @@ public final class EtcdServersStored extends FixedReadsStep implements Maintenan
                         .ifPresent(text -> changed.withObject("/data").put(entry.getKey(), text)));
                 return changed.equals(stored) ? "" : changed.toString();
             }
-            throw new KhaException("the ConfigMap kubeadm-config cannot be read: "
+            throw ErrorCode.UNREADABLE_STATE.exception("the ConfigMap kubeadm-config cannot be read: "
                     + answer.err().strip());
         } catch (JsonProcessingException e) {
-            throw new KhaException("the ConfigMap kubeadm-config cannot be read: the answer is not JSON", e);
+            throw ErrorCode.UNREADABLE_STATE.exception("the ConfigMap kubeadm-config cannot be read: the answer is not JSON", e);
         }
     }
 }

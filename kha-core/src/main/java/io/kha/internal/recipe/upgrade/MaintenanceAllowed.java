@@ -2,6 +2,7 @@ package io.kha.internal.recipe.upgrade;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
@@ -16,6 +17,7 @@ import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.PlannedDrains;
 import io.kha.internal.recipe.workloads.Webhooks;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Reviewer;
@@ -81,6 +83,9 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
     /** A drain that cannot end refuses a plan. If the plan also repairs the cluster, only the drains wait. */
     private List<Problem> forecast(Draft plan) {
         var problems = PlannedDrains.forecast(plan);
+        problems.stream()
+                .filter(problem -> problem.severity() == Problem.Severity.ERROR)
+                .forEach(error -> ErrorCodes.give(plan.fleet(), ErrorCode.DRAIN_BLOCKED, error));
         var planned = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
         if (planned.stream().anyMatch(Trait.JOINS::isOf)
                 || Stream.of(StepId.STACKED_DEAD_MEMBERS, StepId.KUBEADM_RENEWED)

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.folder;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.download.Lock;
 import io.kha.internal.operations.NewFile;
@@ -23,13 +24,13 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
     static FleetFile open(Path folder) {
         var file = folder.toAbsolutePath().resolve("simulated-hosts.json.gz");
         if (Files.exists(folder) && !Files.isDirectory(folder)) {
-            throw new KhaException(folder + " is a file, and simulated hosts need a folder: give another name");
+            throw ErrorCode.LOCAL_IO.exception(folder + " is a file, and simulated hosts need a folder: give another name");
         }
         try {
             return new FleetFile(
                     file,
                     Lock.ifFree(folder, "simulated-hosts.lock")
-                            .orElseThrow(() -> new KhaException("another call is using the simulated hosts in " + folder
+                            .orElseThrow(() -> ErrorCode.LOCKED.exception("another call is using the simulated hosts in " + folder
                                     + ". Nothing was changed: try again when it has ended")));
         } catch (IOException e) {
             throw unusable(file, e);
@@ -57,7 +58,7 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
     void write(ObjectNode document) {
         var bytes = document.toString().getBytes(StandardCharsets.UTF_8);
         if (bytes.length > LIMIT) {
-            throw new KhaException("the simulated hosts take more than " + (LIMIT >> 20) + " MiB, so " + file
+            throw ErrorCode.UNSUPPORTED.exception("the simulated hosts take more than " + (LIMIT >> 20) + " MiB, so " + file
                     + " stays as it was: simulate fewer hosts in one folder");
         }
         try {
@@ -78,14 +79,14 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
     }
 
     KhaException unreadable(String why, Exception cause) {
-        return new KhaException(
+        return ErrorCode.INVALID_FILE.exception(
                 file + " " + why
                         + ". Simulated hosts are kept in no promised format: delete this file to begin with bare hosts, or name another folder",
                 cause);
     }
 
     private static KhaException unusable(Path file, IOException e) {
-        return new KhaException(
+        return ErrorCode.LOCAL_IO.exception(
                 "cannot keep simulated hosts in " + file + " (" + e.getMessage()
                         + "): name a folder that has room, and that this user may read and write",
                 e);

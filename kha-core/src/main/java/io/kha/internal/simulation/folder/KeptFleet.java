@@ -3,6 +3,7 @@ package io.kha.internal.simulation.folder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.Notes;
@@ -128,7 +129,7 @@ public final class KeptFleet {
         var namesake =
                 machines.stream().filter(it -> it.name().equals(host.name())).findFirst();
         if (namesake.filter(Machine::claimed).isPresent()) {
-            throw new KhaException("the simulated host " + host.name() + " is at "
+            throw ErrorCode.OTHER_CLUSTER.exception("the simulated host " + host.name() + " is at "
                     + namesake.get().given() + ", and belongs to a cluster: give the host at " + host.address()
                     + " another name, or reset the old one first");
         }

@@ -1,9 +1,11 @@
 package io.kha.k8s.internal.application;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Version;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.k8s.internal.client.Change;
 import io.kha.k8s.internal.client.Deadlines;
 import io.kha.k8s.internal.client.Direct;
@@ -37,14 +39,14 @@ public final class Api {
             return work.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KhaException("interrupted; the cluster goes on with the changes that it already has", e);
+            throw ErrorCode.INTERRUPTED.exception("interrupted; the cluster goes on with the changes that it already has", e);
         }
     }
 
     private ApiAnswer ask(String path) {
         var answer = interruptible(() -> reach.ask(Request.get(path)));
         if (!answer.found() && answer.status() != 404) {
-            throw new KhaException("GET " + path + " answered " + answer.status() + ": "
+            throw ErrorCodes.ofStatus(answer.status()).exception("GET " + path + " answered " + answer.status() + ": "
                     + Doc.parse(answer.body()).text("message"));
         }
         return answer;
@@ -79,7 +81,7 @@ public final class Api {
                 ? new Wait(reach).carryOut(await, Watch.NONE)
                 : new Change(reach).carryOut((Op.Api) op, () -> {}));
         if (!result.ok()) {
-            throw new KhaException("cannot " + op.describe() + ": " + result.err());
+            throw ErrorCode.API_REJECTED.exception("cannot " + op.describe() + ": " + result.err());
         }
     }
 
@@ -99,7 +101,7 @@ public final class Api {
             var others = versions(Kinds.group(version)).stream()
                     .filter(other -> served(other, kind).isPresent())
                     .toList();
-            return new KhaException("the cluster has no " + kind + " of " + version + ": "
+            return ErrorCode.NOT_FOUND.exception("the cluster has no " + kind + " of " + version + ": "
                     + (others.isEmpty()
                             ? "install what defines this kind, or take it out of the manifest"
                             : "write apiVersion: " + others.get(0)));

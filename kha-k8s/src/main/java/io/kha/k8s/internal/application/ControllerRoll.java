@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.application;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
@@ -26,14 +27,14 @@ public record ControllerRoll(Api api, Workload controller, Function<String, KhaE
     private static final String UPDATE = "io.kha/update";
 
     private Doc now() {
-        return api.object(controller.path()).orElseThrow(() -> new KhaException("the cluster has no " + controller));
+        return api.object(controller.path()).orElseThrow(() -> ErrorCode.NOT_FOUND.exception("the cluster has no " + controller));
     }
 
     /** The image before the last update. */
     public String before() {
         var image = now().annotation(BEFORE);
         if (image.isEmpty()) {
-            throw new KhaException(controller + " has had no rolling update: roll to the image that you want");
+            throw ErrorCode.NOT_FOUND.exception(controller + " has had no rolling update: roll to the image that you want");
         }
         return image;
     }
@@ -85,7 +86,7 @@ public record ControllerRoll(Api api, Workload controller, Function<String, KhaE
             } else if (whole) {
                 return;
             } else if (System.nanoTime() - deadline > 0) {
-                throw new KhaException(
+                throw ErrorCode.WAIT_TIMED_OUT.exception(
                         controller + " gets no new pod: verify the cluster (Kha.verify), then roll again");
             } else {
                 Api.pause(Duration.ofSeconds(1)); // the controller's status lags behind a deletion

@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.application;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -26,7 +26,7 @@ public final class Revisions {
                         .anyMatch(owner -> owner.text("uid").equals(now.text("metadata", "uid"))))
                 .filter(set -> revision(set) < current)
                 .max(Comparator.comparing(Revisions::revision))
-                .orElseThrow(() -> new KhaException(deployment
+                .orElseThrow(() -> ErrorCode.NOT_FOUND.exception(deployment
                         + " has no earlier version: only one was rolled out, or its" + " revisionHistoryLimit is 0"));
         var next = now.copy();
         next.edit("spec").set("template", before.at("spec", "template").copy().node());

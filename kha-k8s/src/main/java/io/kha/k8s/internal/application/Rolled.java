@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.application;
 
-import io.kha.KhaException;
+import io.kha.ErrorCode;
 import io.kha.Version;
 import io.kha.internal.objects.Doc;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public record Rolled(Doc patch, List<String> notes) {
                 .map(c -> c.text("name"))
                 .toList();
         if (same.size() != 1) {
-            throw new KhaException(deployment.name() + " has " + all.size() + " containers, of which " + same.size()
+            throw ErrorCode.INVALID_CALL.exception(deployment.name() + " has " + all.size() + " containers, of which " + same.size()
                     + " have an image " + repository(image) + ": change the image in the manifest and deploy it again");
         }
         return same.get(0);

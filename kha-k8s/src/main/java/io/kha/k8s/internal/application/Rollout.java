@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.application;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
 import java.time.Duration;
@@ -67,7 +68,7 @@ public final class Rollout {
         open.clear();
         for (var workload : workloads) {
             var now = api.object(workload.path())
-                    .orElseThrow(() -> new KhaException(workload + " was deleted while its pods were waited for"));
+                    .orElseThrow(() -> ErrorCode.NOT_FOUND.exception(workload + " was deleted while its pods were waited for"));
             if (!workload.ready(now)) {
                 open.put(workload, now);
             }

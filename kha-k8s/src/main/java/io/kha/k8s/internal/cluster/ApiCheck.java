@@ -5,6 +5,7 @@ import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.internal.objects.UnexpectedAnswer;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
@@ -93,7 +94,8 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
             // An apiserver outlives its etcd, and then answers with errors. It gives the same status for every path.
             var sign = e.status() == 429 || e.status() >= 500 ? Sign.NEEDS_QUORUM : Sign.NONE;
             findings.all.add(new Symptom(
-                    new Finding(Severity.ERROR, id(), "", e.what(), e.remedy()), sign, "status " + e.status()));
+                    new Finding(Severity.ERROR, id(), "", e.what(), e.remedy()), sign, "status " + e.status())
+                    .coded(ErrorCodes.ofStatus(e.status())));
         }
         return Symptom.findings(findings.all);
     }

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.UnexpectedAnswer;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -41,7 +42,7 @@ abstract class ApiStep extends NamedStep {
         try {
             return decideOnAnswers(seen, fleet);
         } catch (UnexpectedAnswer e) {
-            return Decision.refused(Fleet.API.name(), e.what(), e.remedy());
+            return ErrorCodes.refused(fleet, ErrorCodes.ofStatus(e.status()), Fleet.API.name(), e.what(), e.remedy());
         }
     }
 }

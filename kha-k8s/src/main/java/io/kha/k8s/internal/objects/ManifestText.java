@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.objects;
 
+import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.util.ManifestObjects;
@@ -29,7 +30,7 @@ public final class ManifestText {
         var objects = new ArrayList<>(
                 ManifestObjects.of(text).stream().map(Yamls::doc).toList());
         if (objects.isEmpty()) {
-            throw new KhaException("the manifest has no objects");
+            throw ErrorCode.INVALID_FILE.exception("the manifest has no objects");
         }
         objects.forEach(PortProtocols::name);
         objects.sort(Comparator.comparingInt(ManifestText::turn)); // stable: else the manifest's own order

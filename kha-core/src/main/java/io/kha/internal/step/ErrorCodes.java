@@ -1,0 +1,85 @@
+package io.kha.internal.step;
+
+import io.kha.ErrorCode;
+import io.kha.Host;
+import io.kha.KhaException;
+import io.kha.Problem;
+import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Shown;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The codes of what kha's steps and checks report. Each has a usual one in the resource {@code codes.properties}. */
+public final class ErrorCodes {
+    private static final Map<String, ErrorCode> USUAL = read();
+
+    private ErrorCodes() {}
+
+    public static ErrorCode ofStep(String id) {
+        return StepId.behind(id).map(step -> usual(step.id())).orElse(ErrorCode.CUSTOM);
+    }
+
+    static ErrorCode usual(String id) {
+        return USUAL.getOrDefault(id, USUAL.getOrDefault(id.split("/", -1)[0], ErrorCode.CUSTOM));
+    }
+
+    /** For an HTTP status of the API that is an error; 0 stands for no answer. */
+    public static ErrorCode ofStatus(int status) {
+        return status == 0 || status == 429 || status >= 500 ? ErrorCode.API_UNAVAILABLE : ErrorCode.API_REJECTED;
+    }
+
+    /** For a read that the API has answered with an error. */
+    public static UnknownRead unanswered(Read.Api read, int status, String words) {
+        var cause = ofStatus(status).exception(words);
+        return new UnknownRead(Fleet.API, read, UnknownRead.Why.UNANSWERED, words, cause);
+    }
+
+    /** Tells the engine a problem's code, which the record has no room for. The first code counts. */
+    public static Problem give(Fleet fleet, ErrorCode code, Problem problem) {
+        return fleet instanceof PlannedFleet planned ? planned.coded(code, problem) : problem;
+    }
+
+    /** A refusal with another code than its step's usual one. */
+    public static Decision refused(Fleet fleet, ErrorCode code, String where, String what, String remedy) {
+        give(fleet, code, Problem.error(where, what, remedy));
+        return Decision.refused(where, what, remedy);
+    }
+
+    /** The exception for something that some hosts lack. Those that do not answer may have it, so they are then the cause. */
+    public static KhaException lacking(Fleet fleet, List<Host> hosts, ErrorCode otherwise, String message) {
+        var causes = hosts.stream()
+                .flatMap(host -> fleet instanceof PlannedFleet planned ? planned.trouble(host).stream() : Stream.empty())
+                .toList();
+        var lines = causes.stream().map(it -> "\n  - " + it.getMessage()).collect(Collectors.joining());
+        return causes.isEmpty() ? otherwise.exception(message) : causedBy(causes, message + Shown.lines(lines));
+    }
+
+    public static KhaException causedBy(List<? extends KhaException> causes, String message) {
+        var all = causes.stream().flatMap(it -> it.diagnostics().stream()).toList();
+        var code = Diagnostics.code(all);
+        var cause = causes.stream().filter(it -> it.code().equals(code)).findFirst();
+        return new KhaException(all, message, cause.orElse(null));
+    }
+
+    private static Map<String, ErrorCode> read() {
+        var table = new Properties();
+        try (var in = Objects.requireNonNull(ErrorCodes.class.getResourceAsStream("codes.properties"))) {
+            table.load(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return table.stringPropertyNames().stream()
+                .flatMap(code -> Stream.of(table.getProperty(code).split(" ")).map(id -> Map.entry(id, code)))
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, it -> ErrorCode.of(it.getValue())));
+    }
+}
