@@ -19,7 +19,6 @@ import io.kha.HttpProxy;
 import io.kha.InvalidClusterException;
 import io.kha.KhaException;
 import io.kha.Manifests;
-import io.kha.Outcome;
 import io.kha.internal.util.Diagnostics;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -30,12 +29,12 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,8 +124,8 @@ class ConfinedKeysTest {
                 walk(value, name + "." + key, it -> around.apply(beside.deepCopy().set(key, it)), keys));
     }
 
-    private static String text(String base, Key key, String value) throws IOException {
-        var document = (ObjectNode) JSON.readTree(base);
+    private static String text(Key key, String value) throws IOException {
+        var document = (ObjectNode) JSON.readTree(BASE);
         document.setAll((ObjectNode) key.document.apply(TextNode.valueOf(value)));
         return document.toString();
     }
@@ -157,7 +156,7 @@ class ConfinedKeysTest {
         for (var key : keys()) {
             open.add(key.name);
             for (var value : List.of(file.toString(), folder.toString(), url)) {
-                var text = text(BASE, key, value);
+                var text = text(key, value);
                 errors(generous, text);
                 if (errors(READER, text).stream()
                         .filter(it -> it.code().equals(ErrorCode.NOT_ALLOWED))
@@ -179,28 +178,32 @@ class ConfinedKeysTest {
     @Tag("slow")
     @Test
     void whatIsAcceptedIsNotTouchedByAPlanOrAnApply() throws IOException {
-        var texts = new LinkedHashSet<String>();
-        for (var key : keys()) {
-            for (var value : List.of(file.toString(), url)) {
-                var text = text(BASE, key, value);
-                if (errors(READER, text).isEmpty()) {
-                    texts.add(text);
+        var texts = new ArrayList<String>();
+        for (var value : List.of(file.toString(), url)) {
+            var together = BASE; // as many keys as fit into one cluster, which saves applies
+            for (var key : keys()) {
+                var alone = text(key, value);
+                if (errors(READER, alone).isEmpty()) {
+                    JsonNode more = JSON.readerForUpdating(JSON.readTree(together))
+                            .readValue(key.document.apply(TextNode.valueOf(value)));
+                    if (errors(READER, more.toString()).isEmpty()) {
+                        together = more.toString();
+                    } else {
+                        texts.add(alone);
+                    }
                 }
             }
+            assertTrue(together.split(Pattern.quote(value), -1).length > 15, together);
+            texts.add(together);
         }
-        int applied = 0;
         for (var text : texts) {
             var cluster = READER.text("tenant", text).read();
             try (var kha = Built.kha(SimulatedFleet.of(cluster))) {
                 var plan = kha.plan(cluster);
-                if (plan.errors().isEmpty() && kha.apply(plan) instanceof Outcome.Applied) {
-                    applied++;
-                } else System.out.println("NOTAPPLIED " + text.substring(90) + plan.errors());
+                kha.apply(plan).orThrow();
                 untouched(text, plan.diff());
             }
         }
-        System.out.println("APPLIED " + applied + " of " + texts.size());
-        assertTrue(applied > texts.size() / 2, applied + " of " + texts.size());
     }
 
     @Test
