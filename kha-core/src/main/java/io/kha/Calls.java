@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.engine.CancelledException;
 import io.kha.internal.engine.SystemSource;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.operations.HostOwners;
@@ -92,7 +93,7 @@ final class Calls {
     }
 
     static <T> T notBegun() {
-        throw new KhaException(ErrorCode.CANCELLED, "cancelled while it waited for another call; nothing was changed");
+        throw new KhaException(ErrorCode.CANCELLED, "cancelled while it waited; nothing was changed");
     }
 
     /**
@@ -164,8 +165,13 @@ final class Calls {
             }
             try {
                 resources.engine().beginCall(run, new HostOwners(), kind == Kind.PLANNING || kind == Kind.FINDING);
+                // A working call, such as a drill, has to undo what it has started.
+                resources.engine().connections().cancelWhen(() -> kind != Kind.WORKING && own.isCancelled());
                 return closed ? notBegun.get() : work.run(resources);
+            } catch (CancelledException e) {
+                return notBegun.get();
             } finally {
+                resources.engine().connections().cancelWhen(() -> false);
                 resources.turn.release();
             }
         } catch (LinkageError e) {

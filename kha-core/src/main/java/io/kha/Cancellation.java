@@ -1,6 +1,9 @@
 package io.kha;
 
+import io.kha.internal.document.PlanCodes;
+import io.kha.internal.util.Diagnostics;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -71,11 +74,20 @@ public final class Cancellation {
         return isRequested() || isExpired();
     }
 
-    boolean isRequested() {
+    /** Gives an apply that only the deadline has stopped the code for that. */
+    Outcome explain(Outcome outcome) {
+        if (!(outcome instanceof Outcome.Cancelled it) || it.reason().isPresent() || isRequested() || !isExpired()) {
+            return outcome;
+        }
+        var why = Diagnostics.error(ErrorCode.DEADLINE_EXCEEDED, "", "the deadline has passed: " + it, "apply again");
+        return new Outcome.Cancelled(it.changes(), PlanCodes.ended(it.remaining(), List.of(why)));
+    }
+
+    private boolean isRequested() {
         return cancelled || (parent != null && parent.isRequested());
     }
 
-    boolean isExpired() {
+    private boolean isExpired() {
         return (limit != null && Duration.ofNanos(System.nanoTime() - created).compareTo(limit) >= 0)
                 || (parent != null && parent.isExpired());
     }

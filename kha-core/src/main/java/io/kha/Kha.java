@@ -308,18 +308,18 @@ public final class Kha implements AutoCloseable {
      * @param absent the names of hosts that are allowed to be absent, in addition to those of the plan
      * @throws IllegalArgumentException if the plan's cluster has no host of such a name
      * @throws KhaException if the plan has errors, or this {@code Kha} is closed
-     * @throws InterruptedRunException if the calling thread is interrupted. Operations that are running on hosts finish first. A running
+     * @throws InterruptedRunException if the calling thread is interrupted. Commands that are running on hosts go on. A running
      *     request to the Kubernetes API is aborted and not repeated; it may still take effect. If the listener throws an exception, the
-     *     apply ends in the same way and throws that exception
+     *     apply waits for the hosts and throws that exception
      */
     public Outcome apply(Plan plan, Consumer<? super Event> listener, Cancellation cancellation, String... absent) {
         var cluster = Objects.requireNonNull(plan, "plan").cluster();
         Objects.requireNonNull(listener, "listener");
         var own = Objects.requireNonNull(cancellation, "cancellation").child();
-        return calls.run("apply", cluster.name(), Kind.PLANNING, own, () -> new Outcome.Cancelled(0, plan), it -> {
+        return calls.run("apply", cluster.name(), Kind.PLANNING, own, () -> own.explain(new Outcome.Cancelled(0, plan)), it -> {
             plan.orThrow();
             requireApi(); // the plan may have been made elsewhere
-            return it.shown(plan, recipe, HostNames.of(cluster, absent), listener, own);
+            return own.explain(it.shown(plan, recipe, HostNames.of(cluster, absent), listener, own));
         });
     }
 
@@ -426,7 +426,7 @@ public final class Kha implements AutoCloseable {
      * everything back also if this method fails. If this process dies, the hosts do so themselves within two minutes.
      *
      * @param listener receives a line about each thing that happens, on the calling thread
-     * @param cancellation can end the drill before the next part
+     * @param cancellation can end the drill, which first puts back what it has stopped
      * @throws KhaException if the cluster is not healthy at the beginning; then nothing was stopped
      */
     public DrillReport run(Drill drill, Consumer<? super String> listener, Cancellation cancellation) {
@@ -633,7 +633,7 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
-     * Cancels a running apply or drill and all calls that wait, and waits until the running calls have ended. Then closes the connections
+     * Cancels a running apply, drill, plan or reading call and all calls that wait, and waits until the running calls have ended. Then closes the connections
      * and ends kha's threads. Continues if a part fails to close, and throws the first exception at the end. Further
      * calls have no effect.
      */

@@ -6,6 +6,9 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
+import io.kha.internal.util.SideThread;
+import io.kha.transport.Transport;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +24,17 @@ import java.util.function.UnaryOperator;
 /** Replaces the DNS names of a cluster's hosts by addresses, which are all that steps and checks ever see. */
 final class Resolution {
     private Resolution() {}
+
+    /** Asks the transport, in a way that an interrupt ends. */
+    static Function<String, List<String>> by(Transport transport) {
+        return name -> {
+            try {
+                return SideThread.call("kha-dns", () -> false, () -> transport.resolve(name));
+            } catch (IOException e) {
+                throw new InterruptedRunException(new InterruptedException("looking up " + name));
+            }
+        };
+    }
 
     /**
      * Looks each name up once.

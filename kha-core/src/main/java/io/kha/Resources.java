@@ -97,7 +97,7 @@ final class Resources implements AutoCloseable {
 
     /** The cluster with the addresses that its hosts' DNS names have now. */
     Cluster resolved(Cluster cluster) {
-        return Resolution.of(cluster, resolver != null ? resolver : transport::resolve);
+        return Resolution.of(cluster, resolver != null ? resolver : Resolution.by(transport));
     }
 
     /** The way into a cluster that is adopted. Without a resolver the transport gets the name, which may be known only to a jump host. */

@@ -45,7 +45,7 @@ final class DrillCommand extends ClusterCommand {
                 : kha.drill(cluster, options -> options.parts(parts.toArray(String[]::new)));
         people().println(drill);
         approval.require(terminal(), cluster.name());
-        var report = Interruption.cancels(terminal().err(), cancellation -> {
+        var report = Interruption.cancelsDrill(terminal().err(), cancellation -> {
             var ended = kha.run(drill, people()::println, cancellation);
             result(ended, ended);
             return ended;

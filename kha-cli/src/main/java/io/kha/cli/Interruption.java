@@ -20,13 +20,19 @@ final class Interruption {
         }));
     }
 
-    static <T> T cancels(PrintStream err, Function<Cancellation, T> work) {
-        return cancels(err, Cancellation.create(), work);
+    static <T> T cancelsDrill(PrintStream err, Function<Cancellation, T> work) {
+        return cancels(err, "kha first starts again what the drill has stopped.", Cancellation.create(), work);
     }
 
     static <T> T cancels(PrintStream err, Cancellation cancellation, Function<Cancellation, T> work) {
+        var note = "commands that are running on the hosts go on. Run the same command again to continue.";
+        return cancels(err, note, cancellation, work);
+    }
+
+    private static <T> T cancels(
+            PrintStream err, String note, Cancellation cancellation, Function<Cancellation, T> work) {
         Runnable stop = () -> {
-            err.println("\nStopping: what is running on the hosts ends first. Run the same command again to go on.");
+            err.println("\nStopping: " + note);
             cancellation.cancel();
         };
         return stoppedBy(stop, () -> work.apply(cancellation));

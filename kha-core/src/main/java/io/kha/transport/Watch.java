@@ -35,7 +35,7 @@ public interface Watch {
 
     /**
      * Returns a reason to stop waiting; empty to keep waiting. Called between two requests while the batch waits for the Kubernetes API. A
-     * wait on a host cannot be stopped this way.
+     * wait on a host is ended by an interrupt of its thread instead.
      */
     default String needless() {
         return "";

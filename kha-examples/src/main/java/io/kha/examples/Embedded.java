@@ -1,17 +1,20 @@
 package io.kha.examples;
 
+import io.kha.Cancellation;
 import io.kha.Cluster;
 import io.kha.DefinitionReader;
 import io.kha.Event;
 import io.kha.FileCache;
 import io.kha.Kha;
 import io.kha.Outcome;
+import io.kha.Plan;
 import io.kha.Progress;
 import io.kha.Secret;
 import io.kha.k8s.ClusterClient;
 import io.kha.transport.Transport;
 import io.kubernetes.client.openapi.ApiException;
 import io.kubernetes.client.openapi.apis.CoreV1Api;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +37,14 @@ final class Embedded {
         };
         var outcome = kha.apply(kha.plan(cluster), listener);
         // end::events[]
+        return outcome;
+    }
+
+    static Outcome limited(Kha kha, Plan plan) {
+        // tag::deadline[]
+        var cancellation = Cancellation.after(Duration.ofMinutes(30));
+        var outcome = kha.apply(plan, event -> {}, cancellation);
+        // end::deadline[]
         return outcome;
     }
 

@@ -82,6 +82,7 @@ class ReadmeTest {
             assertTrue(Embedded.handled(outcome).endsWith(" changes"), Embedded.handled(outcome));
             assertTrue(said.stream().anyMatch(line -> line.contains("site/banner")), said::toString);
             assertEquals("kha\n", fleet.hosts().get(0).text("/etc/motd"));
+            assertEquals(0, Embedded.limited(kha, kha.plan(cluster)).orThrow().changes());
             assertEquals(fleet.hosts().size(), Embedded.nodes(kha, cluster, fleet));
         }
         var tenant = "{name: a, kubernetes: 1.36.2, masters: [10.0.7.1], network: {bridge: 10.244.0.0/16}}";

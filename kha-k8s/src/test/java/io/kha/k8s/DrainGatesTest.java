@@ -25,6 +25,13 @@ import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Executed;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Batch;
+import io.kha.transport.Connection;
+import io.kha.transport.ForwardingConnection;
+import io.kha.transport.ForwardingTransport;
+import io.kha.transport.Op;
+import io.kha.transport.Reply;
+import io.kha.transport.Watch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -247,6 +254,59 @@ class DrainGatesTest {
                 m -> m.afterReturn(Gate.code("cancel", node -> token.cancel()), Gate.pause(Duration.ofDays(1))));
         has(kha.apply(kha.plan(wanted), event -> {}, token), "cancelled after");
         drained("m1");
+    }
+
+    @Test
+    void aCancellationEndsThePauseOfAGate_andDeletesItsJob() {
+        var token = Cancellation.create();
+        var slow = new ForwardingTransport(fleet) {
+            @Override
+            public void pause(Duration time) throws InterruptedException {
+                token.cancel();
+                Thread.sleep(30_000);
+            }
+        };
+        var wanted = updated(m -> m.afterReturn(Gate.job(JOB.formatted("disk: none"))));
+        try (var own = Kha.over(slow)) {
+            has(own.apply(own.plan(wanted), event -> {}, token), "cancelled after");
+        }
+        has(fleet.log(), "/jobs");
+        assertFalse(fleet.ask("GET", "/apis/batch/v1/jobs", "", "").body().contains("storage"));
+    }
+
+    @Test
+    void aSavedPlanThatWasCancelledInADrainIsFinishedByAnotherKha() {
+        var token = Cancellation.create();
+        var blocked = new ForwardingTransport(fleet) {
+            @Override
+            protected Connection wrap(Host host, Connection connection) {
+                return new ForwardingConnection(connection) {
+                    @Override
+                    public Reply execute(Batch batch, Watch watch) throws InterruptedException {
+                        for (int i = 0; i < batch.ops().size() && host.name().equals("w2"); i++) {
+                            if (batch.ops().get(i) instanceof Op.Exec exec && "drain".equals(exec.run())) {
+                                super.execute(new Batch(batch.ops().subList(0, i + 1), List.of(), batch.epoch()), watch);
+                                token.cancel();
+                                Thread.sleep(30_000);
+                            }
+                        }
+                        return super.execute(batch, watch);
+                    }
+                };
+            }
+        };
+        var pod = "{metadata: {name: bare}, spec: {nodeName: w2, containers: [{name: c, image: 'a:1'}]}}";
+        fleet.ask("POST", "/api/v1/namespaces/default/pods", "application/json", pod);
+        var wanted = updated(m -> m);
+        var saved = Plan.read(wanted, kha.plan(wanted).toJson());
+        has(saved.destroys(), "bare");
+        try (var own = Kha.over(blocked)) {
+            has(own.apply(saved, event -> {}, token), "cancelled after");
+            drained("m1", "w1", "w2");
+            kha.apply(saved).orThrow();
+        }
+        drained("w2", "w3");
+        Converged.check(kha, wanted);
     }
 
     private Outcome within(Cluster wanted, int from, int until) {

@@ -73,6 +73,18 @@ class DrillTest {
     }
 
     @Test
+    void aCancelledDrillPutsBackWhatItHasStoppedAndWaitsNoLonger() {
+        var token = Cancellation.create();
+        var drill = kha.drill(cluster, d -> d.parts(Drill.APISERVER));
+        var began = fleet.clock().instant();
+        var report = kha.run(drill, line -> token.cancel(), token);
+        assertTrue(fleet.clock().instant().isBefore(began.plusSeconds(2)));
+        assertFalse(report.passed());
+        assertTrue(report.toString().contains("cancelled"), report::toString);
+        assertTrue(kha.verify(cluster).healthy());
+    }
+
+    @Test
     void thePortsOfPodsAreCheckedBeforeADrillAndNotWhileItWaits() {
         var pod = "{metadata: {name: late}, spec: {nodeName: "
                 + cluster.masters().get(0).name()

@@ -2,6 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.ErrorCode;
 import io.kha.internal.util.BulkStream;
+import io.kha.internal.util.SideThread;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,9 +31,11 @@ import javax.net.ssl.X509TrustManager;
 final class Sockets {
     private Sockets() {}
 
-    /** Tries all addresses of the host in turn, each time with more patience: a connect cannot be stopped, and one family may be dead. */
+    /** Tries all addresses of the host in turn, each time with more patience: one family may be dead. */
     static Socket connect(URI server, Duration stall, Watcher watcher) throws IOException {
-        var left = new ArrayList<>(List.of(InetAddress.getAllByName(Addresses.host(server))));
+        var found = SideThread.call(
+                "kha-dns", watcher::isCancelled, () -> InetAddress.getAllByName(Addresses.host(server)));
+        var left = new ArrayList<>(List.of(found));
         var start = System.nanoTime();
         for (long millis = 1000; ; millis = Math.min(2 * millis, 4000)) {
             for (var address : List.copyOf(left)) {
@@ -40,8 +43,11 @@ final class Sockets {
                 var socket = new Watched(stall, watcher);
                 try {
                     socket.setSoTimeout(Stop.MILLIS);
-                    socket.connect(new InetSocketAddress(address, Addresses.port(server)), (int) millis);
-                    return socket;
+                    int timeout = (int) millis;
+                    return SideThread.call("kha-connect", watcher::isCancelled, () -> {
+                        socket.connect(new InetSocketAddress(address, Addresses.port(server)), timeout);
+                        return socket;
+                    });
                 } catch (SocketTimeoutException e) {
                     socket.close();
                 } catch (IOException e) {

@@ -143,7 +143,9 @@ public final class DrillRun {
                     return Optional.of(report).filter(Report::healthy);
                 })
                 .isPresent();
-        if (!healthy) {
+        if (!healthy && cancellation.isCancelled()) {
+            events.add(act -> act.problem("the drill was cancelled before the cluster was seen healthy again"));
+        } else if (!healthy) {
             var findings = errors(target.verify()).map(Finding::toString).collect(Collectors.joining("; "));
             events.add(act -> act.problem("the cluster is not healthy " + recovery.toMinutes()
                     + " minutes after everything was put back, so the drill ended here: " + findings));
@@ -165,11 +167,15 @@ public final class DrillRun {
                 ? drill.cluster().masters().size() - 1
                 : 1;
         var leader = leader(what.component()).orElseThrow(() -> withoutLeader(what.component()));
-        for (int i = 0; i < times; i++) {
+        for (int i = 0; i < times && !cancellation.isCancelled(); i++) {
             var from = leader;
             var at = stop(part, what, from);
             gone.add(from);
             var next = await(users, TAKE_OVER, () -> leader(what.component()).filter(host -> !gone.contains(host)));
+            if (next.isEmpty() && cancellation.isCancelled()) {
+                events.add(act -> act.stopped(from, at));
+                return;
+            }
             if (next.isEmpty()) {
                 events.add(act -> act.stopped(from, at)
                         .problem("no host took over from " + from + " within " + TAKE_OVER.toSeconds() + " seconds"));
@@ -220,8 +226,8 @@ public final class DrillRun {
         requireService(users, at.plus(FELT.dividedBy(2)), events);
     }
 
-    private static void requireService(Users users, Instant since, List<Consumer<DrillAct.Builder>> events) {
-        if (!users.served(since)) {
+    private void requireService(Users users, Instant since, List<Consumer<DrillAct.Builder>> events) {
+        if (!cancellation.isCancelled() && !users.served(since)) {
             events.add(act ->
                     act.problem("the API did not answer at the cluster's endpoint while one apiserver was stopped"));
         }
@@ -252,10 +258,10 @@ public final class DrillRun {
         Optional<T> find() throws InterruptedException;
     }
 
-    /** Looks again and again. Returns what was found first; empty if nothing was found in time. */
+    /** Looks again and again. Returns what was found first; empty if nothing was found in time, or the drill is cancelled. */
     private <T> Optional<T> await(Users users, Duration limit, Look<T> look) throws InterruptedException {
         var deadline = target.now().plus(limit);
-        while (target.now().isBefore(deadline)) {
+        while (target.now().isBefore(deadline) && !cancellation.isCancelled()) {
             var found = look.find();
             if (found.isPresent()) {
                 return found;

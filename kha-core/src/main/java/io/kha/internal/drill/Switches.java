@@ -87,7 +87,7 @@ final class Switches {
     List<String> putBack() throws InterruptedException {
         var failures = new ArrayList<String>();
         while (!stopped.isEmpty()) {
-            var last = stopped.remove(stopped.size() - 1);
+            var last = stopped.get(stopped.size() - 1);
             var host = last.host();
             try {
                 if (last.what().kind().equals("host")) {
@@ -103,6 +103,7 @@ final class Switches {
                                         + last.what().name() + " again, and does so by itself soon: "
                                         + e.getMessage());
             }
+            stopped.remove(stopped.size() - 1); // after an interrupt, the next call tries it again
         }
         return failures;
     }

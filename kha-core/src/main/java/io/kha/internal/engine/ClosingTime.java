@@ -24,11 +24,13 @@ final class ClosingTime {
     private final Optional<MaintenanceWindow> window;
     private final Supplier<Instant> clock;
     private final Instant end;
+    private final Cancellation cancellation;
     private boolean held;
 
     ClosingTime(Cancellation cancellation, Supplier<Instant> clock) {
         this.window = cancellation.window();
         this.clock = clock;
+        this.cancellation = cancellation;
         this.end = window.map(it -> it.end(clock.get()).orElse(Instant.MIN)).orElse(Instant.MAX);
     }
 
@@ -64,8 +66,9 @@ final class ClosingTime {
                 .toList();
     }
 
-    boolean hasHeld() {
-        return held;
+    /** Whether the run was cancelled, or has left work to the next window. */
+    boolean hasStopped() {
+        return held || cancellation.isCancelled();
     }
 
     /** Whether a step takes a node or its control plane out of service. */

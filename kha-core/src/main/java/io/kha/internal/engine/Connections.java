@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Connects to hosts, executes batches and keeps leases. Blocking work runs as {@link Tasks}. */
@@ -218,14 +219,25 @@ public final class Connections implements AutoCloseable {
 
     /** Forgets a connection that broke, and its lease. */
     void drop(Host host) {
-        giveBack(host);
+        forget(host).run();
+    }
+
+    /** Returns what closes the host's lease and then its connection. */
+    private Runnable forget(Host host) {
+        var lease = leases.remove(host);
         var connection = connections.remove(host);
         if (host.equals(Fleet.API)) {
             api = null;
         }
-        if (connection != null) {
-            connection.close();
-        }
+        return () -> {
+            Optional.ofNullable(lease).ifPresent(Lease::close);
+            Optional.ofNullable(connection).ifPresent(Connection::close);
+        };
+    }
+
+    /** Ends all waits by a {@link CancelledException} once the condition holds. */
+    public void cancelWhen(BooleanSupplier condition) {
+        tasks.cancelWhen(condition);
     }
 
     /** Whether the API is reached through hosts: the transport does not answer for it itself. */
@@ -291,7 +303,7 @@ public final class Connections implements AutoCloseable {
             pause(time);
             return host;
         };
-        tasks.submit(host, pause, (done, none) -> then.run());
+        tasks.submit(new Task(host, true), pause, (done, none) -> then.run());
     }
 
     /** Whether there is a connection. */
@@ -347,6 +359,9 @@ public final class Connections implements AutoCloseable {
         tasks.begin();
         held.clear();
         try {
+            if (tasks.isAborted()) {
+                return;
+            }
             if (tasks.busy(Fleet.API)) {
                 drop(Fleet.API); // while the masters are still locked
             }
@@ -360,11 +375,16 @@ public final class Connections implements AutoCloseable {
                         (done, trouble) -> {});
             }
             tasks.drain();
+        } catch (CancelledException e) {
+            // the run has its outcome already
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RejectedExecutionException e) {
             tasks.begin(); // nobody would do what waits
         } finally {
+            if (tasks.isAborted()) {
+                tasks.hangUp(forget(Fleet.API), connections.keySet().stream().map(this::forget));
+            }
             FailLate.of(leases.keySet(), this::giveBack); // what was not given back by others
         }
     }

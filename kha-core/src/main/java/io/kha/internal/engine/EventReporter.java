@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,6 +21,7 @@ final class EventReporter implements Consumer<Event> {
     private final Consumer<RunEvent> listener;
     private final Map<List<String>, List<String>> waits = new HashMap<>(); // by host and step, as the following
     private final Map<List<String>, RunEvent> last = new HashMap<>();
+    private final Map<String, Event.Began> running = new TreeMap<>();
 
     EventReporter(Cluster cluster, String run, Supplier<Instant> clock, Consumer<RunEvent> listener) {
         this.cluster = cluster.name();
@@ -47,6 +49,11 @@ final class EventReporter implements Consumer<Event> {
     /** Reports an earlier event. */
     void accept(Instant time, Event event) {
         var place = List.of(event.host(), event.step());
+        if (event instanceof Event.Began began) {
+            running.put(event.host(), began);
+        } else if (event instanceof Event.Ended || event instanceof Event.Reconnected) {
+            running.remove(event.host());
+        }
         var previous = last.get(place);
         var took = previous == null ? Duration.ZERO : previous.took();
         if (event instanceof Event.Ended ended) {
@@ -57,6 +64,12 @@ final class EventReporter implements Consumer<Event> {
         told = before == null ? told : told.after(before);
         last.put(place, told);
         listener.accept(told);
+    }
+
+    /** Names the operations whose end a cancelled run will not see. */
+    void abandon() {
+        running.forEach((host, began) -> accept(new Event.Warned(
+                host, began.step(), "kha stopped waiting, and this may still be running: " + began.operation())));
     }
 
     /** The command of a caller's step may have a secret. */

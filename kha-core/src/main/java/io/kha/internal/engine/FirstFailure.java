@@ -50,6 +50,11 @@ final class FirstFailure {
                         ErrorCode.CONTROL_PLANE_PROBLEM, first.failure().said() + "\n" + clean(cause), Remedies.of(cause));
     }
 
+    @Nullable
+    Refusal first() {
+        return failure;
+    }
+
     /** Whether there is no failure. Thread-safe. */
     boolean none() {
         return failure == null;

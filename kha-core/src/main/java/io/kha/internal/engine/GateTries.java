@@ -103,6 +103,10 @@ record GateTries(
         }
 
         void attempt() {
+            if (cancellation.isCancelled()) {
+                end(1, () -> {});
+                return;
+            }
             var place = job.isPresent() ? Fleet.API : subject;
             Tasks.Work<OpResult> work =
                     switch (call.gate().kind()) {

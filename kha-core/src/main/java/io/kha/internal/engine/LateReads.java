@@ -91,7 +91,7 @@ record LateReads(
     private void readDone(Graph.Node node, Host asked) {
         idle.accept(node.host());
         var silence = facts.silence(asked);
-        if (silence != null) {
+        if (silence != null && !connections.tasks().isCancelled()) {
             failure.silent(node, asked, silence);
         }
     }

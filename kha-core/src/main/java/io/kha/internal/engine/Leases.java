@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.Event;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
@@ -16,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +27,9 @@ final class Leases {
 
     /** How many silent hosts are tried one after the other. Each can take as long as the transport waits. */
     private static final int ALONE = 3;
+
+    /** A host waits 100 s each time, and the longest commands that hold its lock may take 65 minutes. */
+    private static final int BUSY_TRIES = 40;
 
     private Leases() {}
 
@@ -39,7 +44,7 @@ final class Leases {
      * @param more further hosts to lock if they answer
      * @return the reason if another run holds a lock, or if the plan does not belong to the recipe; then no host is locked
      */
-    static Optional<Refusal> take(Plan plan, Graph graph, List<Host> more, Connections connections, Facts facts)
+    static Optional<Refusal> take(Plan plan, Graph graph, List<Host> more, Connections connections, Facts facts, Consumer<Event> listener)
             throws InterruptedException {
         var missing = MissingSteps.refusal(plan, step -> graph.has(step.id()));
         if (missing.isPresent()) {
@@ -53,21 +58,22 @@ final class Leases {
         var groups = groups(plan, graph);
         groups.forEach(group -> hosts.addAll(group.hosts()));
         hosts.removeIf(host -> facts.leftOut(host) != null);
-        return take(hosts, plan.cluster(), connections, facts).or(() -> groups.stream()
+        return take(hosts, plan.cluster(), connections, facts, listener).or(() -> groups.stream()
                 .filter(Group::most)
                 .flatMap(group -> withoutMajority(group, connections, facts).stream())
                 .findFirst());
     }
 
     /** Locks those of some hosts that answer. */
-    static Optional<Refusal> take(Collection<Host> hosts, Cluster cluster, Connections connections, Facts facts)
+    static Optional<Refusal> take(Collection<Host> hosts, Cluster cluster, Connections connections, Facts facts, Consumer<Event> listener)
             throws InterruptedException {
         var failures = new ArrayList<Refusal>();
+        var locking = new Locking(cluster, connections, facts, listener, failures);
         var left = inOrder(hosts, cluster).iterator();
         for (int tries = 0; left.hasNext() && failures.isEmpty(); tries++) {
-            take(left.next(), cluster, connections, facts, failures);
+            locking.take(left.next(), 1);
             if (tries == ALONE || connections.leases() > 0) {
-                left.forEachRemaining(host -> take(host, cluster, connections, facts, failures));
+                left.forEachRemaining(host -> locking.take(host, 1));
             }
             connections.tasks().drain();
         }
@@ -81,14 +87,24 @@ final class Leases {
                 .toList();
     }
 
-    private static void take(Host host, Cluster cluster, Connections connections, Facts facts, List<Refusal> failures) {
-        connections.tasks().submit(host, connections.epoch(host), (epoch, trouble) -> {
-            if (trouble != null && isHeld(trouble)) {
-                failures.add(held(host, trouble, cluster));
-            } else if (trouble != null) {
-                facts.silent(host, trouble);
-            }
-        });
+    private record Locking(
+            Cluster cluster, Connections connections, Facts facts, Consumer<Event> listener, List<Refusal> failures) {
+        /** Waits for the command that a cancelled or killed run has left. */
+        void take(Host host, int tries) {
+            connections.tasks().submit(host, connections.epoch(host), (epoch, trouble) -> {
+                if (trouble == null) {
+                    return;
+                }
+                if (trouble.kind() == TransportException.Kind.BUSY && tries < BUSY_TRIES && failures.isEmpty()) {
+                    listener.accept(new Event.Warned(host.name(), STEP, "waiting for a command of an earlier run"));
+                    take(host, tries + 1);
+                } else if (isHeld(trouble)) {
+                    failures.add(held(host, trouble, cluster));
+                } else {
+                    facts.silent(host, trouble);
+                }
+            });
+        }
     }
 
     /** Hosts that are locked together, their name in messages, and whether a majority of them is required. */

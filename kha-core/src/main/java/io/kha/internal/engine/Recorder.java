@@ -88,7 +88,7 @@ final class Recorder {
     /** Applies a plan without steps, for which only the masters are needed. */
     Outcome alone(Facts facts) throws InterruptedException {
         int before = connections.executions();
-        var refusal = Leases.take(keepers(), plan.cluster(), connections, facts);
+        var refusal = Leases.take(keepers(), plan.cluster(), connections, facts, listener);
         if (refusal.isEmpty()) {
             var reads = new LinkedHashMap<Host, List<Read<?>>>();
             plan.cluster().masters().forEach(master -> reads.put(master, job.historyReads()));

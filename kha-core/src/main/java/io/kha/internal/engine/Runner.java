@@ -5,7 +5,6 @@ import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
-import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.step.GateCall;
 import io.kha.internal.step.StepSeries;
@@ -52,7 +51,6 @@ final class Runner {
     private final Set<Host> busy = new HashSet<>();
     private final Set<String> changed = new HashSet<>();
     private final SecondCheck secondCheck;
-    private int before;
     private boolean apiWasDown;
 
     Runner(
@@ -93,8 +91,12 @@ final class Runner {
     }
 
     Outcome run(Recorder recorder) throws InterruptedException {
-        before = connections.executions();
-        Leases.take(plan, graph, recorder.keepers(), connections, facts).ifPresent(failure::of);
+        return new RunEnd(plan, job, connections, survey, schedule, counter, failure, closing, listener)
+                .after(() -> steps(recorder), recorder, changed);
+    }
+
+    private void steps(Recorder recorder) throws InterruptedException {
+        Leases.take(plan, graph, recorder.keepers(), connections, facts, listener).ifPresent(failure::of);
         if (failure.none()) {
             survey.read(graph);
             apiWasDown = facts.isOutOfReach(Fleet.API);
@@ -122,26 +124,6 @@ final class Runner {
             }
             connections.tasks().await();
         }
-        var stopped = cancellation.isCancelled() || closing.hasHeld();
-        if (failure.none() && !stopped && !schedule.complete()) {
-            failure.of(
-                    ErrorCode.HOST_LEFT_OUT,
-                    schedule.open().get(0),
-                    "",
-                    "the step waits for another step that is not finished on every host",
-                    "make every host of the cluster reachable, then plan again");
-        }
-        var whole = schedule.complete() && plan.postponed().isEmpty();
-        recorder.end(failure.none() && whole);
-        var failed = failure.explained(plan.cluster(), survey);
-        var remaining = schedule.remaining(plan, connections.executions() - before, changed);
-        if (failed != null) {
-            return new Outcome.Failed(
-                    failed.failure(), counter.changes(remaining), PlanCodes.ended(remaining, failed.diagnostics()));
-        }
-        return !whole
-                ? new Outcome.Cancelled(counter.changes(remaining), closing.explained(remaining, job.recipe()))
-                : new Outcome.Applied(counter.changes(remaining), connections.executions() - before);
     }
 
     private void advanceAll() {

@@ -1,25 +1,35 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.step.Fleet;
 import io.kha.transport.TransportException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs blocking work on an executor: at most as many pieces at once as the parallelism allows, and never two for one host. The results come
  * back to the one thread that decides.
+ *
+ * <p>That thread waits only in {@link #await()}, so this is where a cancellation or an interrupt ends all waits: running work gets a second,
+ * and is then interrupted. For a host that is a lost connection, after which its running command goes on.
  */
 final class Tasks {
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int POLL_MILLIS = 50;
+
 
     /** The result of a piece of work, handled on the deciding thread. */
     interface Completion extends Runnable {}
@@ -34,14 +44,17 @@ final class Tasks {
         void accept(@Nullable T result, @Nullable TransportException trouble);
     }
 
-    private record Task(Host host, Runnable work) {}
+    private record Waiting(Task task, Runnable work) {}
 
     private final Executor executor;
     private final int parallelism;
     private final BlockingQueue<Completion> completions = new LinkedBlockingQueue<>();
-    private final Deque<Task> waiting = new ArrayDeque<>();
-    private final Set<Host> inUse = new HashSet<>();
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final Map<Host, Task> inUse = new HashMap<>();
     private Runnable idle = () -> {};
+    private BooleanSupplier cancelled = () -> false;
+    private @Nullable Long graceEnd;
+    private boolean aborted;
     private int run;
 
     Tasks(Executor executor, int parallelism) {
@@ -51,16 +64,21 @@ final class Tasks {
 
     /** Hands work on a host to the executor, at once or when others have ended; never two at once on one host. */
     <T> void submit(Host host, Work<T> work, Done<T> done) {
+        submit(new Task(host, false), work, done);
+    }
+
+    <T> void submit(Task task, Work<T> work, Done<T> done) {
+        var host = task.host;
         var mine = run;
-        waiting.add(new Task(host, () -> {
+        aborted = false;
+        waiting.add(new Waiting(task, () -> {
             T result = null;
             TransportException trouble = null;
             try {
-                result = work.run();
+                result = task.run(work);
             } catch (TransportException e) {
                 trouble = e;
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
                 trouble = new TransportException(TransportException.Kind.TIMEOUT, host.name(), "interrupted", e);
             } catch (RuntimeException e) {
                 trouble = new TransportException(
@@ -87,22 +105,22 @@ final class Tasks {
 
     private void next() {
         for (var tasks = waiting.iterator(); inUse.size() < parallelism && tasks.hasNext(); ) {
-            var task = tasks.next();
-            if (inUse.add(task.host())) {
+            var next = tasks.next();
+            if (inUse.putIfAbsent(next.task().host, next.task()) == null) {
                 tasks.remove();
-                begin(task);
+                begin(next);
             }
         }
     }
 
-    private void begin(Task task) {
+    private void begin(Waiting next) {
         var begun = false;
         try {
-            executor.execute(LogContext.around(task.work()));
+            executor.execute(LogContext.around(next.work()));
             begun = true;
         } finally {
             if (!begun) { // the executor refuses: its exception goes to the caller
-                inUse.remove(task.host());
+                inUse.remove(next.task().host);
             }
         }
     }
@@ -114,27 +132,91 @@ final class Tasks {
 
     /** Whether anything is under way on a host. */
     boolean busy(Host host) {
-        return inUse.contains(host);
+        return inUse.containsKey(host);
     }
 
     /**
      * Waits for the next completion and runs it.
      *
+     * @throws CancelledException a second after a cancellation
      * @throws RejectedExecutionException when none can come any more: the executor was shut down and has dropped what it was given
      */
     void await() throws InterruptedException {
-        Completion next = null;
-        while (next == null) {
+        Completion next;
+        try {
+            next = nextCompletion();
+        } catch (InterruptedException e) {
+            abort();
+            throw e;
+        }
+        next.run();
+    }
+
+    private Completion nextCompletion() throws InterruptedException {
+        for (int polls = 1; ; polls++) {
+            if (isCancelled() && System.nanoTime() - graceEnd() >= 0) {
+                throw new CancelledException();
+            }
             var over = executor instanceof ExecutorService service && service.isTerminated();
-            next = completions.poll(over ? 0 : 1, TimeUnit.SECONDS);
-            if (next == null && over) {
+            var next = completions.poll(over ? 0 : POLL_MILLIS, TimeUnit.MILLISECONDS);
+            if (next != null) {
+                return next;
+            }
+            if (over) {
                 throw new RejectedExecutionException("the executor was shut down and has dropped work of this run");
             }
-            if (next == null) {
+            if (polls % (1000 / POLL_MILLIS) == 0) {
                 idle.run();
             }
         }
-        next.run();
+    }
+
+    /** The first call begins the grace period. Pauses end then, so that the cleanup after them can use it. */
+    private long graceEnd() {
+        if (graceEnd == null) {
+            Stream.concat(inUse.values().stream(), waiting.stream().map(Waiting::task))
+                    .filter(task -> task.pause)
+                    .forEach(Task::interrupt);
+            graceEnd = System.nanoTime() + GRACE_NANOS;
+        }
+        return graceEnd;
+    }
+
+    private void abort() {
+        begin();
+        // After an interrupt, no further request may go to the API.
+        interruptAt(busy(Fleet.API) ? System.nanoTime() : graceEnd());
+        graceEnd = null;
+        aborted = true;
+    }
+
+    /** Closes connections, and does not wait long for a silent host. The API goes first, while the masters are still locked. */
+    void hangUp(Runnable api, Stream<Runnable> hosts) {
+        long start = System.nanoTime();
+        long end = start + TimeUnit.MILLISECONDS.toNanos(600);
+        DaemonThreads.runUntil(List.of(api), start + TimeUnit.MILLISECONDS.toNanos(150));
+        DaemonThreads.runUntil(hosts.toList(), end);
+        interruptAt(end);
+    }
+
+    /** Interrupts the work that has not ended by a {@link System#nanoTime()}. Handles no results. */
+    private void interruptAt(long deadline) {
+        inUse.values().forEach(task -> DaemonThreads.await(task.ended(), deadline));
+        inUse.values().forEach(Task::interrupt);
+    }
+
+    /** Whether the latest work was ended by a cancellation or an interrupt. */
+    boolean isAborted() {
+        return aborted;
+    }
+
+    void cancelWhen(BooleanSupplier condition) {
+        cancelled = condition;
+        graceEnd = null;
+    }
+
+    boolean isCancelled() {
+        return cancelled.getAsBoolean();
     }
 
     /**

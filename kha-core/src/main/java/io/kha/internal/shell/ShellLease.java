@@ -111,6 +111,7 @@ final class ShellLease implements Lease {
         heart.interrupt();
         boolean interrupted = false;
         try {
+            exchange.send('x');
             exchange.endInput();
             exchange.awaitEnd(END_MILLIS);
         } catch (IOException e) {

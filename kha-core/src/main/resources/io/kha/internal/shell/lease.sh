@@ -18,10 +18,23 @@ lease() {
     fi
     wait=100
     [ "$2" != breaking ] || wait=5
+    waits=
+    if [ -n "$mine" ] && [ "$2" != breaking ] && ! flock -n 9; then
+        waits=yes
+        flock -u 8 # a run that is cancelled while it waits for an earlier command must not keep the next one out
+    fi
     flock -w "$wait" 9 8>&- || [ "$2" = breaking ] || {
         sec busy
         return
     }
+    if [ -n "$waits" ]; then
+        sec t # ends the script if nobody reads it any more
+        flock -w 2 8 || {
+            read -r holder <"$S/holder"
+            sec held 0 "$holder"
+            return
+        }
+    fi
     flock -w 20 7 8>&- 9>&- || fail "$S/take is held by another take-over"
     if [ -z "$mine" ] && [ "$2" != breaking ]; then # while this waited, another may have put the own one out
         read -r holder <"$S/holder"
@@ -50,6 +63,7 @@ lease() {
 $(date +%s)" && replace "$S/epoch" "$epoch"; } 2>&1) || fail "$S: $e"
     cutoff
     printf '%s\n' "$served" >"$S/served"
+    : >"$S/lease"
     exec 7>&- 9>&-
     [ -n "$mine" ] || { flock -w 5 8 && mine=yes; }
     for left in "$S"/copies.*; do # by a loss of power
@@ -58,9 +72,13 @@ $(date +%s)" && replace "$S/epoch" "$epoch"; } 2>&1) || fail "$S: $e"
     sec epoch "$epoch $last"
     ended=silent
     while beat=$(exec timeout 20 dd bs=1 count=1 2>/dev/null 8>&-); do
-        if [ -z "$beat" ]; then # given back
-            exec 9>>"$S/lock"
-            flock -w 2 9 && read -r now <"$S/epoch" && [ "$now" = "$epoch" ] && rm -f -- "$S/served"
+        if [ -z "$beat" ] || [ "$beat" = x ]; then # given back; x: the rest of a running batch is not wanted either
+            exec 7>>"$S/take"
+            if flock -w 2 7 && read -r now <"$S/epoch" && [ "$now" = "$epoch" ]; then
+                [ -z "$beat" ] || echo "$epoch" >"$S/lease"
+                rm -f -- "$S/served"
+            fi
+            exec 7>&-
             ended=given
             break
         fi

@@ -115,9 +115,13 @@ fenced() {
         echo "$S/lock is held by an operation of another writer" >&2
         r=256
     else
-        epoch=
+        epoch= given=
         [ ! -e "$S/epoch" ] || read -r epoch <"$S/epoch"
-        if [ "$epoch" = "$E" ]; then
+        [ ! -s "$S/lease" ] || read -r given <"$S/lease"
+        if [ "$epoch $given" = "$E $E" ]; then # with docker exec, say, a script does not notice that its reader is gone
+            echo 'this writer has given its lock back' >&2
+            r=256
+        elif [ "$epoch" = "$E" ]; then
             clock
             end=$((now + t))
             "$@"

@@ -4,6 +4,7 @@ import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Cancellation;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.InterruptedRunException;
@@ -17,6 +18,7 @@ import io.kha.step.Recipe;
 import io.kha.transport.Connection;
 import io.kha.transport.Read;
 import io.kha.transport.Transport;
+import io.kha.transport.TransportException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -162,6 +165,64 @@ class EndedEarlyTest {
             assertEquals(
                     List.of("waits"),
                     cancelled.remaining().steps().stream().map(PlannedStep::id).toList());
+        }
+    }
+
+    @Test
+    void aRunWaitsForTheCommandOfAnEarlierOne() {
+        var refusals = new AtomicInteger(3);
+        Transport busy = host -> {
+            var connection = hosts.connect(host);
+            return (Connection) Proxy.newProxyInstance(
+                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
+                        if (method.getName().equals("lease") && refusals.getAndDecrement() > 0) {
+                            throw new TransportException(TransportException.Kind.BUSY, host.name(), "still running");
+                        }
+                        return method.invoke(connection, args);
+                    });
+        };
+        var events = new ArrayList<Event>();
+        try (var kha = kha(busy, everywhere(file("/opt/a", "x")))) {
+            kha.apply(kha.plan(bench.cluster), events::add).orThrow();
+        }
+        assertEquals(3, events.stream().filter(Event.Warned.class::isInstance).count());
+    }
+
+    @Test
+    void aDeadlineEndsAHangingRequest_andTheSameKhaGoesOn() {
+        var answer = new CompletableFuture<String>();
+        api.before = op -> answer.join();
+        try (var kha = kha(hosts, writesTwice())) {
+            var parent = Cancellation.create();
+            var outcome = kha.apply(kha.plan(bench.cluster), event -> {}, parent.orAfter(Duration.ofMillis(500)));
+            assertEquals(ErrorCode.DEADLINE_EXCEEDED, outcome.diagnostics().get(0).code());
+            answer.complete("");
+            var rest = assertInstanceOf(Outcome.Cancelled.class, outcome).remaining();
+            assertEquals(1, kha.apply(rest, event -> {}, parent).orThrow().changes());
+        }
+    }
+
+    @Test
+    void anInterruptEndsALookupOfAName() {
+        var caller = Thread.currentThread();
+        var answer = new CompletableFuture<List<String>>().completeOnTimeout(List.of(), 20, TimeUnit.SECONDS);
+        var silent = new Transport() {
+            @Override
+            public Connection connect(Host host) {
+                throw new AssertionError(host);
+            }
+
+            @Override
+            public List<String> resolve(String name) {
+                caller.interrupt();
+                return answer.join();
+            }
+        };
+        try (var kha = kha(silent)) {
+            var named = bench.cluster.with(c -> c.workers("w1.example.org"));
+            assertThrows(InterruptedRunException.class, () -> kha.plan(named));
+            assertTrue(Thread.interrupted());
+            assertTrue(answer.complete(List.of()));
         }
     }
 

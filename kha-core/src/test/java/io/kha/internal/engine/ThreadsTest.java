@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -178,11 +179,12 @@ class ThreadsTest {
     void aConnectionThatIsMadeWhenAllIsClosedIsClosedToo() throws Exception {
         var executor = Executors.newFixedThreadPool(2);
         var connecting = new CountDownLatch(2);
-        var goOn = new CountDownLatch(1);
+        var goOn = new CompletableFuture<Boolean>();
         var closed = new CountDownLatch(2);
         Transport slow = host -> {
             connecting.countDown();
-            goOn.await();
+            goOn.join();
+            Thread.interrupted(); // a transport that ignores interrupts
             var connection = fleet.connect(host);
             return (Connection) Proxy.newProxyInstance(
                     Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
@@ -203,7 +205,7 @@ class ThreadsTest {
         connecting.await();
         caller.interrupt();
         thrown.get(30, TimeUnit.SECONDS);
-        goOn.countDown();
+        goOn.complete(true);
         assertTrue(closed.await(30, TimeUnit.SECONDS), "nobody has closed " + closed.getCount());
         executor.shutdown();
     }

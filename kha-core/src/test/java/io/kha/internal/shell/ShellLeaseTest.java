@@ -188,6 +188,16 @@ class ShellLeaseTest {
         gone.close();
     }
 
+    @ParameterizedTest
+    @MethodSource("shells")
+    void nothing_begins_once_the_lease_is_given_back(List<String> shell) throws Exception {
+        try (var c = connect(shell)) {
+            var lease = c.lease("alice", false);
+            lease.close();
+            assertEquals(OpResult.FENCED, one(c, lease.epoch(), exec("true")).exit());
+        }
+    }
+
     @Test
     void a_host_where_nothing_can_be_kept_says_so() {
         var c = new ShellConnection(Shells.host(List.of()), Elevation.NONE, "/proc/nothing/kha");

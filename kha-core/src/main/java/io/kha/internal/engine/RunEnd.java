@@ -1,0 +1,63 @@
+package io.kha.internal.engine;
+
+import io.kha.ErrorCode;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.internal.document.PlanCodes;
+import io.kha.internal.step.Refusal;
+import java.util.Set;
+
+/** Ends a run with its record in the history and its outcome. A cancellation can end any wait before that. */
+record RunEnd(
+        Plan plan,
+        Job job,
+        Connections connections,
+        Survey survey,
+        Schedule schedule,
+        StepCounter counter,
+        FirstFailure failure,
+        ClosingTime closing,
+        EventReporter listener) {
+    interface Steps {
+        void run() throws InterruptedException;
+    }
+
+    /** @param changed the hosts that the steps have changed by their end */
+    Outcome after(Steps steps, Recorder recorder, Set<String> changed) throws InterruptedException {
+        int before = connections.executions();
+        var whole = false;
+        Refusal failed;
+        try {
+            steps.run();
+            whole = finish(recorder);
+            failed = failure.explained(plan.cluster(), survey);
+        } catch (CancelledException e) {
+            listener.abandon();
+            failed = failure.first();
+        }
+        var remaining = schedule.remaining(plan, connections.executions() - before, changed);
+        if (failed != null) {
+            return new Outcome.Failed(
+                    failed.failure(), counter.changes(remaining), PlanCodes.ended(remaining, failed.diagnostics()));
+        }
+        return !whole
+                ? new Outcome.Cancelled(counter.changes(remaining), closing.explained(remaining, job.recipe()))
+                : new Outcome.Applied(counter.changes(remaining), connections.executions() - before);
+    }
+
+    /** Returns whether all steps are done. */
+    private boolean finish(Recorder recorder) throws InterruptedException {
+        var stopped = closing.hasStopped();
+        if (failure.none() && !stopped && !schedule.complete()) {
+            failure.of(
+                    ErrorCode.HOST_LEFT_OUT,
+                    schedule.open().get(0),
+                    "",
+                    "the step waits for another step that is not finished on every host",
+                    "make every host of the cluster reachable, then plan again");
+        }
+        var whole = schedule.complete() && plan.postponed().isEmpty();
+        recorder.end(failure.none() && whole);
+        return whole;
+    }
+}

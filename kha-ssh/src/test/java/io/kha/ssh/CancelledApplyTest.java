@@ -1,0 +1,248 @@
+package io.kha.ssh;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.kha.Cancellation;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.ErrorCode;
+import io.kha.Event;
+import io.kha.Host;
+import io.kha.InterruptedRunException;
+import io.kha.Kha;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.Programs;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
+import io.kha.transport.CommandTransport;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import io.kha.transport.Transport;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An apply that is stopped while it waits for a real host, and the one after it. */
+@Timeout(90)
+@Tag("slow")
+class CancelledApplyTest extends WithSshd {
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+            .masters(Host.of("here", "10.0.0.1"))
+            .network(Cni.none("10.244.0.0/16"))
+            .programs(Programs.present()));
+    private static final String WORK =
+            "echo began >>done; until [ -e go ]; do echo working; sleep 0.1; done; echo ended >>done";
+
+    private final List<Event> events = new CopyOnWriteArrayList<>();
+    private Sshd sshd;
+    private Transport transport;
+
+    /** Sessions get a /var/lib of their own, and a systemd of two lines. */
+    @BeforeEach
+    void start() throws Exception {
+        assumeTrue(Sshd.ME.equals("root"), "needs root");
+        Files.createDirectories(folder.resolve("lib"));
+        Files.createDirectories(folder.resolve("bin"));
+        program("sync", ":");
+        program("systemd-run", "for run; do :; done; setsid flock unit sh \"$run\" >/dev/null 2>&1 &");
+        program("systemctl", "flock -n unit echo ActiveState=inactive || echo ActiveState=active");
+        program(
+                "login",
+                "cd " + folder + " && mount --bind lib /var/lib && mount --bind bin /usr/local/sbin"
+                        + " && eval \"$SSH_ORIGINAL_COMMAND\"");
+        sshd = Sshd.start(folder, "ForceCommand exec unshare --mount " + folder.resolve("bin/login"));
+        var ssh = sshd.ssh();
+        transport = host -> ssh.connect(sshd.host());
+    }
+
+    private void program(String name, String text) throws Exception {
+        var file = Files.writeString(folder.resolve("bin").resolve(name), "#!/bin/sh\n" + text + "\n");
+        assertTrue(file.toFile().setExecutable(true));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        if (sshd != null) {
+            sshd.close();
+        }
+    }
+
+    private static Op sh(String run, String script) {
+        return new Op.Exec(List.of("sh", "-c", script), null, run, LONG, Map.of());
+    }
+
+    private static Op waiting() {
+        return new Op.Await("go", List.of("sh", "-c", "touch done; test -e go"), LONG, Duration.ofMillis(200));
+    }
+
+    private Kha kha(Op op) {
+        var step = new Work(op, Read.file(folder + "/last"));
+        return Kha.over(transport, o -> o.recipe(Recipe.of(List.of(Placement.on(Cluster::hosts, step)))));
+    }
+
+    private record Work(Op op, Read.File last) implements Step {
+        @Override
+        public String id() {
+            return "work";
+        }
+
+        @Override
+        public String title() {
+            return "work";
+        }
+
+        @Override
+        public List<Read<?>> reads(Scope scope) {
+            return List.of(last);
+        }
+
+        @Override
+        public Decision decide(Seen seen, Fleet fleet) {
+            return seen.get(last).exists()
+                    ? Decision.satisfied()
+                    : Decision.change("not done", op, sh(null, "echo last >>last"));
+        }
+    }
+
+    /** An apply on another thread, by a Kha of its own, which it closes. */
+    private final class Run {
+        final Cancellation token = Cancellation.create();
+        final FutureTask<Object> result;
+        final Thread thread;
+
+        Run(Op op) {
+            var kha = kha(op);
+            var plan = kha.plan(CLUSTER);
+            result = new FutureTask<>(() -> {
+                try (kha) {
+                    return kha.apply(plan, events::add, token);
+                } catch (InterruptedRunException e) {
+                    return e;
+                }
+            });
+            thread = new Thread(result);
+            thread.start();
+        }
+
+        void cancel() throws Exception {
+            token.cancel();
+            var outcome = assertInstanceOf(Outcome.Cancelled.class, result.get(2, TimeUnit.SECONDS));
+            assertEquals(1, outcome.remaining().changes());
+        }
+    }
+
+    private Run begun(Op op) throws Exception {
+        var run = new Run(op);
+        while (!Files.exists(folder.resolve("done"))) {
+            if (run.result.isDone()) {
+                throw new AssertionError(run.result.get());
+            }
+            Thread.sleep(20);
+        }
+        return run;
+    }
+
+    private void finish(Run run, String... done) throws Exception {
+        Files.writeString(folder.resolve("go"), "");
+        assertInstanceOf(Outcome.Applied.class, run.result.get(), events::toString);
+        assertEquals(List.of(done), Files.readAllLines(folder.resolve("done")));
+        assertEquals(List.of("last"), Files.readAllLines(folder.resolve("last")));
+    }
+
+    @Test
+    void an_interrupt_ends_a_wait_and_what_was_to_follow() throws Exception {
+        var run = begun(waiting());
+        run.thread.interrupt();
+        assertInstanceOf(InterruptedRunException.class, run.result.get(2, TimeUnit.SECONDS));
+        Files.writeString(folder.resolve("go"), "");
+        Thread.sleep(600);
+        assertFalse(Files.exists(folder.resolve("last")));
+        finish(new Run(waiting()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_command_runs_to_its_end_before_the_next_run_repeats_it(boolean openSsh) throws Exception {
+        if (openSsh) {
+            var client = "ssh -F none -o BatchMode=yes -o IdentityAgent=none -o UserKnownHostsFile=%s -i %s/user -p %s %s"
+                    .formatted(sshd.knownHosts("[127.0.0.1]:PORT {host_ed25519}"), folder, sshd.port, Sshd.ADDRESS);
+            transport = CommandTransport.ofLine(host -> List.of(client.split(" ")));
+        }
+        var op = sh(null, WORK);
+        begun(op).cancel();
+        assertTrue(events.toString().contains("may still be running"), events::toString);
+        new Run(op).cancel(); // while it waits for the command
+        var third = new Run(op);
+        Thread.sleep(500);
+        finish(third, "began", "ended", "began", "ended");
+    }
+
+    @Test
+    void a_detached_command_is_joined() throws Exception {
+        var op = sh("drain", WORK);
+        begun(op).cancel();
+        events.clear();
+        var next = new Run(op);
+        while (!next.result.isDone() && events.stream().noneMatch(Event.Began.class::isInstance)) {
+            Thread.sleep(20);
+        }
+        Thread.sleep(1000);
+        finish(next, "began", "ended");
+    }
+
+    @Test
+    void a_host_that_froze_is_not_waited_for() throws Exception {
+        var run = begun(waiting());
+        var sessions = sshd.sessions();
+        Sshd.signal("STOP", sessions);
+        try {
+            run.cancel();
+        } finally {
+            Sshd.signal("CONT", sessions);
+        }
+    }
+
+    @Test
+    void a_deadline_ends_a_login_that_gets_no_answer() throws Exception {
+        String saved;
+        try (var kha = kha(waiting())) {
+            saved = kha.plan(CLUSTER).toJson();
+        }
+        var ssh = sshd.ssh();
+        try (var silent = new ServerSocket(0, 5, InetAddress.getByName(Sshd.ADDRESS))) {
+            transport = host -> ssh.connect(sshd.host().port(silent.getLocalPort()));
+            try (var kha = kha(waiting())) {
+                var plan = Plan.read(CLUSTER, saved);
+                long start = System.nanoTime();
+                var outcome = kha.apply(plan, events::add, Cancellation.after(Duration.ofMillis(500)));
+                assertTrue(System.nanoTime() - start < 2.5e9);
+                assertEquals(ErrorCode.DEADLINE_EXCEEDED, outcome.diagnostics().get(0).code());
+                assertTrue(assertInstanceOf(Outcome.Cancelled.class, outcome).remaining().saved());
+            }
+        }
+    }
+}
