@@ -47,6 +47,13 @@ public final class PlanIdentity {
         var planned = plan.identity().stream()
                 .flatMap(names -> Stream.of(names.split(" ")))
                 .toList();
+        var taken = plan.cluster().masters().stream()
+                .filter(master -> Ownership.hasOtherName(master, fleet))
+                .flatMap(master -> Ownership.refusal(master, fleet).stream())
+                .findFirst();
+        if (taken.isPresent() && !planned.isEmpty() && Known.orElse(ownership::witnesses, List.of()).isEmpty()) {
+            return taken.map(why -> Refusal.of(ErrorCode.OTHER_CLUSTER, why.where(), "plan", why.what(), why.remedy()));
+        }
         return Known.orEmpty(() -> ownership.witnesses().stream().findFirst())
                 .filter(host -> {
                     var now = ownership.of(host);
