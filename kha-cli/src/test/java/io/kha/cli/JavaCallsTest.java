@@ -44,6 +44,8 @@ class JavaCallsTest {
             "ControllerRoll Kha.verify",
             "Decision Decision.satisfied(",
             "InventoryReader DefinitionFiles.read(",
+            "Kha resetCluster", // the names of calls in events
+            "Kha resetHosts",
             "MissingApi Kha.Builder",
             "MissingSteps Kha.Builder",
             "OutsideAuthority kha.requests",
