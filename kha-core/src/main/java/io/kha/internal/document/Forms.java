@@ -58,6 +58,8 @@ public final class Forms {
     private static final List<Form<?>> ALL = List.of(
             new Form<>(Event.class).key("type", Forms::kind).keys("host", "step").key("text", Event::toString),
             new Form<>(Event.Warned.class).keys("what"),
+            new Form<>(Event.CallStarted.class).keys("call"),
+            new Form<>(Event.CallEnded.class).keys("call", "took", "result", "code"),
             new Form<>(RunEvent.class).keys("cluster", "run", "time", "took", "event"),
             new Form<>(Outcome.class).key("outcome", Forms::kind).keys("diagnostics"),
             new Form<>(Outcome.Failed.class)
