@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.engine.CancelledException;
+import io.kha.internal.engine.Owners;
 import io.kha.internal.engine.SystemSource;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.operations.HostOwners;
@@ -164,7 +165,9 @@ final class Calls {
                 return notBegun.get();
             }
             try {
-                resources.engine().beginCall(run, new HostOwners(), kind == Kind.PLANNING || kind == Kind.FINDING);
+                // Without a definition there is no name that a host could differ from.
+                var owners = kind == Kind.FINDING ? new Owners() {} : new HostOwners();
+                resources.engine().beginCall(run, owners, kind == Kind.PLANNING || kind == Kind.FINDING);
                 // A working call, such as a drill, has to undo what it has started.
                 resources.engine().connections().cancelWhen(() -> kind != Kind.WORKING && own.isCancelled());
                 return closed ? notBegun.get() : work.run(resources);
