@@ -115,7 +115,7 @@ fenced() {
         echo "$S/lock is held by an operation of another writer" >&2
         r=256
     else
-        epoch= given=
+        epoch='' given=''
         [ ! -e "$S/epoch" ] || read -r epoch <"$S/epoch"
         [ ! -s "$S/lease" ] || read -r given <"$S/lease"
         if [ "$epoch $given" = "$E $E" ]; then # with docker exec, say, a script does not notice that its reader is gone
