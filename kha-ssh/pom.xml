@@ -35,7 +35,7 @@
       </exclusions>
     </dependency>
     <dependency><groupId>com.github.seancfoley</groupId><artifactId>ipaddress</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
+    <!-- Not bcprov: named here, it would win alone against the three jars of an older client-java. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><scope>test</scope></dependency>

@@ -1,7 +1,7 @@
 /** The SSH transport. */
 module io.kha.ssh {
     requires static org.jspecify;
-    requires io.kha.core;
+    requires transitive io.kha.core;
     requires com.hierynomus.sshj;
     requires inet.ipaddr;
     requires org.bouncycastle.pkix;

@@ -26,6 +26,9 @@ class PublishedTest {
                 published.put(module, "${project.version}");
             }
         }
+        for (var jar : List.of("bcprov", "bcpkix", "bcutil")) {
+            published.put(jar + "-jdk18on", texts(pom("."), "//bouncycastle.version").get(0));
+        }
         var bom = pom("kha-bom");
         var names = texts(bom, "//dependency/artifactId");
         var versions = texts(bom, "//dependency/version");

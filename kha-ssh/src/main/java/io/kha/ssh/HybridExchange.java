@@ -48,7 +48,11 @@ final class HybridExchange extends KeyExchangeBase {
 
         @Override
         public KeyExchange create() {
-            return exchange.get();
+            try {
+                return exchange.get();
+            } catch (LinkageError e) { // an Error would end sshj's reader, and tell nobody
+                throw new IllegalStateException(name + " needs a newer bcprov-jdk18on: import kha-bom in the program's build", e);
+            }
         }
     }
 

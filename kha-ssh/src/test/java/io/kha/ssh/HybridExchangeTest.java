@@ -1,6 +1,7 @@
 package io.kha.ssh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.transport.TransportException.Kind;
@@ -13,6 +14,17 @@ import org.junit.jupiter.api.Timeout;
 /** Hosts that speak no other key exchange than those which withstand a quantum computer. */
 @Timeout(240)
 class HybridExchangeTest extends WithSshd {
+    @Test
+    void a_bouncy_castle_that_lacks_the_algorithm_is_named() {
+        var named = new HybridExchange.Named("mlkem768x25519-sha256", () -> {
+            throw new NoClassDefFoundError("org/bouncycastle/crypto/kems/MLKEMExtractor");
+        });
+
+        var said = assertThrows(IllegalStateException.class, named::create).getMessage();
+
+        assertTrue(said.startsWith("mlkem768x25519-sha256 needs a newer bcprov-jdk18on"), said);
+    }
+
 
     @Tag("slow")
     @Test

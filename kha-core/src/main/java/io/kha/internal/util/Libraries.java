@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class Libraries {
     private static final Pattern CLASS = Pattern.compile("\\b(?:\\w+[./])+[A-Z][\\w$]*");
     private static final String EXTENSION = "org.bouncycastle.asn1.x509.Extension";
+
+    private static final String BUILDER = "org.bouncycastle.cert.X509v3CertificateBuilder";
+    private static final Pattern BOUNCY_JAR = Pattern.compile("bc(?:prov|pkix|util)-[\\w-]+-(\\d+\\.\\d+)[\\d.]*\\.jar");
 
     private static final List<Library> ALL = List.of(
             new Library(
@@ -67,7 +71,15 @@ public final class Libraries {
                 throw new IllegalStateException("Jackson does not read what it has written", e);
             }
         });
-        if (together("org.bouncycastle.cert.X509v3CertificateBuilder", "org.bouncycastle.cert.DeltaCertificateTool")
+        var jars = Stream.of(EXTENSION, BUILDER, "org.bouncycastle.asn1.cms.ContentInfo")
+                .flatMap(name -> BOUNCY_JAR.matcher(place(name)).results())
+                .toList();
+        if (jars.stream().map(jar -> jar.group(1)).distinct().count() > 1) {
+            throw new KhaException(ErrorCode.MISSING_DEPENDENCY, "kha needs the jars of Bouncy Castle in one version, found "
+                    + jars.stream().map(MatchResult::group).toList()
+                    + "; import kha-bom, or set their version in the program's build (mvn dependency:tree shows where they come from)");
+        }
+        if (together(BUILDER, "org.bouncycastle.cert.DeltaCertificateTool")
                 && !together(EXTENSION, "org.bouncycastle.asn1.x509.DeltaCertificateDescriptor")) {
             throw mismatch(new NoClassDefFoundError("org/bouncycastle/asn1/x509/DeltaCertificateDescriptor"));
         }
@@ -93,6 +105,7 @@ public final class Libraries {
     /** The client of the Kubernetes API that the program has, as the module kha-k8s provides it; null if there is none. */
     @Nullable
     public static ClusterApi clusterApi() {
+        exportToClassPath();
         try {
             return ServiceLoader.load(ClusterApi.class)
                     .findFirst()

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,15 +31,33 @@ class LibrariesTest {
         try (var in = LibrariesTest.class.getClassLoader().getResourceAsStream(EXTENSION)) {
             Files.copy(Objects.requireNonNull(in), copy);
         }
+
+        var said = refusal(older);
+
+        assertTrue(said.contains("kha needs bcprov-jdk18on as new as bcpkix-jdk18on, found file:" + older), said);
+    }
+
+    @Test
+    void jarsOfBouncyCastleInTwoVersionsAreNamed(@TempDir Path folder) throws Exception {
+        var older = folder.resolve("bcutil-jdk18on-1.80.jar");
+        try (var jar = new ZipOutputStream(Files.newOutputStream(older))) {
+            jar.putNextEntry(new ZipEntry("org/bouncycastle/asn1/cms/ContentInfo.class"));
+        }
+
+        var said = refusal(older);
+
+        assertTrue(said.matches(".*one version, found .bcprov-.*, bcpkix-.*, bcutil-jdk18on-1.80.jar.*kha-bom.*"), said);
+    }
+
+    private static String refusal(Path first) throws Exception {
         // The platform's loader as a parent would find the named modules of this test.
-        try (var loader = new URLClassLoader(classPath(older), null)) {
+        try (var loader = new URLClassLoader(classPath(first), null)) {
             var check = Class.forName("io.kha.internal.util.Libraries", true, loader)
                     .getDeclaredMethod("check");
             check.setAccessible(true);
-            var said = assertThrows(InvocationTargetException.class, () -> check.invoke(null))
+            return assertThrows(InvocationTargetException.class, () -> check.invoke(null))
                     .getCause()
                     .getMessage();
-            assertTrue(said.contains("kha needs bcprov-jdk18on as new as bcpkix-jdk18on, found file:" + older), said);
         }
     }
 

@@ -16,6 +16,7 @@ import okio.Buffer;
 /** Answers the requests of a client from a simulated cluster. Sends nothing. */
 public record SimulatedAnswers(SimulatedFleet fleet, Cluster cluster) implements Interceptor {
     @Override
+    @SuppressWarnings("deprecation") // OkHttp 3, which fabric8 6 brings, has only this order of arguments
     public Response intercept(Chain chain) throws IOException {
         var request = chain.request();
         var url = request.url();
@@ -41,7 +42,7 @@ public record SimulatedAnswers(SimulatedFleet fleet, Cluster cluster) implements
                 .protocol(Protocol.HTTP_1_1)
                 .code(answer.status())
                 .message("")
-                .body(ResponseBody.create(answer.body(), MediaType.get("application/json")))
+                .body(ResponseBody.create(MediaType.get("application/json"), answer.body()))
                 .build();
     }
 }

@@ -1,10 +1,10 @@
 package io.kha.k8s.internal.cluster;
 
-import com.google.gson.Gson;
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.k8s.internal.json.JsonText;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -44,8 +44,7 @@ final class ClusterInfoEndpoint extends ApiStep {
                         "server is " + String.join(", ", servers),
                         point(
                                 server,
-                                Content.of(new Gson()
-                                        .toJson(Map.of("data", Map.of(KEY, Servers.at(server, kubeconfig)))))));
+                                Content.of(JsonText.of(Map.of("data", Map.of(KEY, Servers.at(server, kubeconfig)))))));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
-import com.google.gson.Gson;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.util.TextDigest;
+import io.kha.k8s.internal.json.JsonText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,7 +42,7 @@ record KubeProxyConfig(Map<String, String> data) {
 
     /** The digest of all of it. */
     String digest() {
-        return TextDigest.of(new Gson().toJson(new TreeMap<>(data)));
+        return TextDigest.of(JsonText.of(new TreeMap<>(data)));
     }
 
     private String kubeconfig() {

@@ -1,9 +1,9 @@
 package io.kha.k8s.internal.cluster;
 
-import com.google.gson.Gson;
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
+import io.kha.k8s.internal.json.JsonText;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -80,6 +80,6 @@ final class KubeProxyEndpoint extends ApiStep {
     }
 
     private static Content json(Object tree) {
-        return Content.of(new Gson().toJson(tree));
+        return Content.of(JsonText.of(tree));
     }
 }

@@ -1,10 +1,10 @@
 package io.kha.k8s.internal.cluster;
 
-import com.google.gson.Gson;
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.k8s.internal.json.JsonText;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -73,6 +73,6 @@ final class KubeProxySettings extends ApiStep {
         return ObjectOps.strategic(
                 "start kube-proxy with its settings",
                 KubeProxyEndpoint.DAEMON_SET,
-                Content.of(new Gson().toJson(Map.of("spec", Map.of("template", template)))));
+                Content.of(JsonText.of(Map.of("spec", Map.of("template", template)))));
     }
 }
