@@ -1,4 +1,6 @@
 // The first program, pasted in JShell, on hosts in memory.
+List.of(Inventory.class, Failure.class) // two packages have these names
+// tag::cluster[]
 var cluster = Cluster.of("prod", c -> c
     .kubernetes("1.36.2")
     .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
@@ -6,11 +8,15 @@ var cluster = Cluster.of("prod", c -> c
     .etcd(Etcd.external())
     .endpoint(Endpoint.vip("192.168.60.80").on("eth0").port(8443).keepalived().nginx())
     .network(Cni.flannel("10.244.0.0/16")));
-try (var kha = Kha.over(SimulatedFleet.of(cluster))) {
-    var plan = kha.plan(cluster);
-    System.out.println(plan);
-    kha.apply(plan).orThrow();
-    System.out.println(kha.verify(cluster).orThrow());
-    System.out.println(kha.plan(cluster));
-}
+var kha = Kha.over(SimulatedFleet.of(cluster))
+var plan = kha.plan(cluster)
+System.out.println(plan.summary())
+// end::cluster[]
+// tag::apply[]
+kha.apply(plan).orThrow()
+System.out.println(kha.verify(cluster).orThrow())
+var newer = cluster.with(c -> c.kubernetes("1.37.0"))
+System.out.println(kha.plan(newer))
+kha.close()
+// end::apply[]
 /exit

@@ -1,6 +1,10 @@
+// tag::imports[]
 import io.kha.*
 import io.kha.k8s.*
 import io.kha.ssh.*
 import io.kha.step.*
-import io.kha.testing.SimulatedFleet
+import io.kha.testing.*
 import io.kha.transport.*
+import io.kha.Failure
+import io.kha.Inventory
+// end::imports[]

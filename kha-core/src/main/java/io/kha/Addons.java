@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * one serves before it begins the next. It removes those that the definition had and has no more, which a plan lists in {@link
  * Plan#destroys()}. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Addons {
     private static final Addons NONE = new Addons(List.of(), Optional.empty(), List.of(), List.of());
 

@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.userfiles.ArmouredKey;
 import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import java.util.Optional;
 /**
  * Programs from a repository of packages, which the host's own apt, dnf or yum installs. Immutable: every setter returns a new value.
  */
+@CheckReturnValue
 public final class AptPrograms implements Programs {
     static final AptPrograms DEFAULT = new AptPrograms(Optional.empty(), Optional.empty(), "", Optional.empty(), false);
 

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -7,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** A backup's file on the machine that runs kha, or a stream with its bytes, which serves one call. Immutable. */
+@CheckReturnValue
 public final class Backup {
     /** A path or a stream. */
     private final Object place;

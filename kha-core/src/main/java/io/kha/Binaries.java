@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.userfiles.SignedFolder;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
  * with {@link Cluster.Builder#kubeadm(java.util.function.UnaryOperator)}, as for any cluster. Immutable: every setter returns a new value.
  * Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Binaries {
     private final Values values;
 

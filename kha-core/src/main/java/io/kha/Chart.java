@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.pki.PemText;
 import io.kha.internal.userfiles.GivenValues;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * An add-on that Helm installs: a release of a chart. The {@linkplain Addons#helm(Path) Helm program} runs on a master. Immutable: every
  * setter returns a new value. Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Chart extends Addon {
     private record Source(Optional<Path> path, String repository, String chart, String version) {}
 

@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.net.URI;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.function.UnaryOperator;
  * A cloud whose controller, the cloud-controller-manager, initializes the nodes. Until it has, a node takes no ordinary pods. Immutable:
  * every setter returns a new value. Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class CloudProvider {
     private final Optional<LateManifest> controller;
     private final Optional<Chart> chart;

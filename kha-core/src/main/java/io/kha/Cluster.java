@@ -3,6 +3,7 @@ package io.kha;
 import io.kha.internal.definition.Sources;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.MutableDraft;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.Arrays;
 import java.util.Collection;
@@ -61,6 +62,7 @@ public final class Cluster implements JsonDocument {
      * @param say sets the properties to change
      * @throws InvalidClusterException if the new definition has errors; the exception lists all of them
      */
+    @CheckReturnValue
     public Cluster with(Consumer<? super Builder> say) {
         return Resolution.changed(this, Given.changed(new Builder(draft), say).build(wording));
     }
@@ -478,7 +480,7 @@ public final class Cluster implements JsonDocument {
             return set(v -> v.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm"));
         }
 
-        /** Changes the settings of Kubernetes' own programs. */
+        /** Changes the settings of Kubernetes' own programs. Unlike this builder they are immutable, so return what their setters return. */
         public Builder kubeadm(UnaryOperator<Kubeadm> change) {
             return kubeadm(change.apply(values.kubeadm));
         }

@@ -3,6 +3,7 @@ package io.kha;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Ip;
@@ -18,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The pods' network. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built. */
+@CheckReturnValue
 public final class Cni {
     /** The kinds of networks. */
     public enum Kind {

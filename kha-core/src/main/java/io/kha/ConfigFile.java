@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import io.kha.transport.Content;
@@ -18,6 +19,7 @@ import javax.crypto.spec.PBEKeySpec;
  * The content and mode of a file that a definition gives to {@linkplain Kubeadm#file the control plane} or to {@linkplain
  * OperatingSystem#file hosts}. The file belongs to root. Immutable. Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class ConfigFile {
     /** Part of the names of folders on masters, so another number would restart their programs. */
     private static final int ROUNDS = 600_000;

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.Collections;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
  * Settings that kha writes into containerd's configuration, and takes out again when a definition drops them. Others belong into a drop-in: a
  * file in {@code /etc/containerd/conf.d} among {@link OperatingSystem#files()}. Immutable: every setter returns a new value.
  */
+@CheckReturnValue
 public final class ContainerdSettings {
     private final Optional<String> root;
     private final Map<String, String> runtimes;

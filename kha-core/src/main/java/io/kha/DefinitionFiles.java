@@ -102,4 +102,9 @@ public final class DefinitionFiles {
     private Cluster read(Purpose purpose) {
         return Definition.cluster(DefinitionText.read(files, secrets, wording, purpose), wording);
     }
+
+    @Override
+    public String toString() {
+        return "definition in " + files;
+    }
 }

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.TreeMap;
  * default, and all else stays as the cluster has it. Immutable: every setter returns a new value. Values are checked when a {@link Cluster}
  * is built.
  */
+@CheckReturnValue
 public final class Dns {
     private static final Dns DEFAULTS = new Dns(Optional.empty(), Map.of(), Map.of(), List.of(), Map.of());
 

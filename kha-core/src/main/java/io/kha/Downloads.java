@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.net.URI;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * containerd, runc and Helm. The hosts get them over SSH. Immutable: every setter returns a new value. Values are checked when a
  * {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Downloads {
     private static final Downloads DEFAULTS = new Downloads(new Values());
 

@@ -109,4 +109,9 @@ public final class DrillAct implements JsonDocument {
             return new DrillAct(this, ended, all);
         }
     }
+
+    @Override
+    public String toString() {
+        return part + ": " + (problem.isEmpty() ? "longest outage " + longestOutage().toMillis() + " ms" : problem);
+    }
 }

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Ip;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.OptionalInt;
  *
  * <p>Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class DualStack {
     private final String podSubnet;
     private final String serviceSubnet;

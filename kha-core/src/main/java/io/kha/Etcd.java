@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import io.kha.transport.Engine;
@@ -17,6 +18,7 @@ import java.util.function.UnaryOperator;
  * The settings of etcd. kha runs etcd beside Kubernetes, or kubeadm as static pods, or it exists already; always with TLS. Immutable: every setter returns a new value. Values are checked
  * when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Etcd {
     /** How etcd members run. */
     public enum Mode {

@@ -3,6 +3,7 @@ package io.kha;
 import io.kha.internal.pki.DerText;
 import io.kha.internal.pki.PemText;
 import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * An etcd that kha does not run, and the masters' way to it; see {@link Etcd#existing(java.util.function.UnaryOperator)}. Immutable: every
  * setter returns a new value. {@link #toString()} does not show the key.
  */
+@CheckReturnValue
 public final class ExistingEtcd {
     private static final String FOLDER = "/etc/kubernetes/pki/existing-etcd/";
 

@@ -19,7 +19,7 @@ public record Finding(Severity severity, String check, String host, String what,
         remedy = Shown.visible(remedy);
     }
 
-    /** How bad a problem is. */
+    /** How bad a problem is. The order is the opposite of {@link Problem.Severity}, so convert by name. */
     public enum Severity {
         /** The cluster works, but something differs from what is expected. */
         WARNING,

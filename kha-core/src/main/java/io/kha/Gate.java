@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.model.GateJob;
 import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * Something that has to pass {@link Maintenance#beforeDrain(Gate...) before a node is drained} or {@link Maintenance#afterReturn(Gate...)
  * after it is back}. kha tries it until it passes or its time is over, so it must be safe to repeat. Immutable.
  */
+@CheckReturnValue
 public final class Gate {
     /** What a gate does. */
     public enum Kind {

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +9,7 @@ import java.util.Objects;
  * Makes a cluster pass the automated checks of the CIS Kubernetes benchmark. Immutable: every setter returns a new value. Values are
  * checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Hardening {
     private static final Hardening CIS = new Hardening("baseline", List.of());
 

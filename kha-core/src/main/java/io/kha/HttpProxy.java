@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
  * The HTTP proxy through which hosts fetch packages and images. Immutable: every setter returns a new value. Values are checked when a
  * {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class HttpProxy {
     private final String url;
     private final Optional<String> user;

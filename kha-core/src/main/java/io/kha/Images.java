@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ import java.util.function.UnaryOperator;
  * The source of the container images. Hosts pull images, unless {@link #archives} contain them. Immutable: every setter returns a new
  * value. Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Images {
     private final Optional<String> repository;
     private final List<Path> archives;

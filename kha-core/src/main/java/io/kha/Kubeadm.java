@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * Settings of Kubernetes' own programs, which kubeadm sets up. Immutable: every setter returns a new value. Values are checked when a
  * {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Kubeadm {
     /** A program that accepts further flags. */
     public enum Component {

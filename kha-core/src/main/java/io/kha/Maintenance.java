@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
  * How kha takes the nodes of a running cluster out of service, for upgrades and updates, and how often etcd is saved. Immutable: every setter
  * returns a new value. Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Maintenance {
     private static final Maintenance DEFAULTS = new Maintenance(new Values());
 

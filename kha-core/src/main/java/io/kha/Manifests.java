@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.net.URI;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** An add-on that consists of Kubernetes objects in YAML or JSON. Immutable. Values are checked when a {@link Cluster} is built. */
+@CheckReturnValue
 public final class Manifests extends Addon {
     private final Fields fields;
 

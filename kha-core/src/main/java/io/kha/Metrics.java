@@ -3,6 +3,7 @@ package io.kha;
 import static java.util.stream.Collectors.joining;
 
 import io.kha.internal.document.MetricFamily;
+import io.kha.internal.util.CheckReturnValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.util.UUID;
  *
  * <pre>{@code Metrics.of(kha.status(cluster)).with(kha.verify(cluster)).with(kha.plan(cluster)).write(file);}</pre>
  */
+@CheckReturnValue
 public final class Metrics implements JsonDocument {
     /**
      * One value.

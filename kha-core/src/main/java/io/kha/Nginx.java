@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.transport.Engine;
 import java.util.Objects;
@@ -8,6 +9,7 @@ import java.util.Objects;
  * The load balancer behind a {@link Vip} or a {@link NodeProxy}: a separate nginx ({@code kha-nginx}), which does not touch any other nginx on the host. Immutable:
  * every setter returns a new value.
  */
+@CheckReturnValue
 public final class Nginx {
     /** How the load balancer runs. */
     public enum Mode {

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
@@ -8,6 +9,7 @@ import java.util.function.UnaryOperator;
  * the apiservers that are ready. Immutable: every setter returns a new value. Create one with {@link Endpoint#nodeProxy()}. Values are
  * checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class NodeProxy extends ExistingEndpoint {
     static final NodeProxy DEFAULT = new NodeProxy(8443, Nginx.DEFAULT);
 

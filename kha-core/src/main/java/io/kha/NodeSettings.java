@@ -74,4 +74,9 @@ public final class NodeSettings {
     public String maxUnavailable() {
         return maxUnavailable;
     }
+
+    @Override
+    public String toString() {
+        return pool == null ? "settings of nodes without a pool" : "settings of " + pool;
+    }
 }

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.pki.PemText;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import java.util.function.Consumer;
  * Kubeadm#authenticationConfig(String)} instead. Immutable: every setter returns a new value. Values are checked when a {@link Cluster}
  * is built.
  */
+@CheckReturnValue
 public final class Oidc {
     private final Values values;
 

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * What kha does with the hosts' operating system beyond what Kubernetes needs. Immutable: every setter returns a new value. Values are
  * checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class OperatingSystem {
     private static final OperatingSystem AS_FOUND = new OperatingSystem(new Values());
 

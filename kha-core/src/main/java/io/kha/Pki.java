@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.function.UnaryOperator;
  * The certificate authorities (CAs) of the cluster, and how long certificates are valid. kha creates each CA that is not given, once, and
  * then uses the one found on the masters. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Pki {
     private final Values values;
 

@@ -182,7 +182,7 @@ public final class Plan implements JsonDocument {
         return Forms.parsed(toJson());
     }
 
-    /** Returns a plan with other steps and problems, for the same cluster and with the same identity and format. It is not a saved plan. With other steps it loses the highlights that speak of steps. */
+    /** For kha's engine: returns a plan with other steps and problems, for the same cluster and with the same identity and format. It is not a saved plan. With other steps it loses the highlights that speak of steps. */
     public Plan with(List<PlannedStep> steps, List<Problem> problems, int executions) {
         var kept = highlights.stream()
                 .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
@@ -192,7 +192,7 @@ public final class Plan implements JsonDocument {
     }
 
     /**
-     * Returns this plan, in the current format, for the cluster that has the given identity.
+     * For kha's engine: returns this plan, in the current format, for the cluster that has the given identity.
      *
      * @param identity see {@link #identity()}; an empty text if the hosts belong to no cluster
      */
@@ -201,7 +201,7 @@ public final class Plan implements JsonDocument {
         return copy(new Basis(PlanDocument.FORMAT, identity, revision(), updatesHistory()), origin, highlights);
     }
 
-    /** Returns this plan with other {@link #highlights()}. */
+    /** For kha's engine: returns this plan with other {@link #highlights()}. */
     public Plan withHighlights(List<Highlight> highlights) {
         return copy(basis, origin, highlights);
     }
@@ -214,7 +214,7 @@ public final class Plan implements JsonDocument {
         return highlights;
     }
 
-    /** Returns this plan with another {@link #revision()} and {@link #updatesHistory()}. */
+    /** For kha's engine: returns this plan with another {@link #revision()} and {@link #updatesHistory()}. */
     public Plan withRevision(int revision, boolean updatesHistory) {
         return copy(new Basis(format(), basis.identity, revision, updatesHistory), origin, highlights);
     }

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.util.Collection;
@@ -16,6 +17,7 @@ import java.util.function.UnaryOperator;
  * Nodes that have the same labels, taints, and settings of the kubelet and of the operating system. A host is in one pool at most. Immutable: every setter returns a new
  * value. Values are checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Pool {
     private static final String MASTERS = "masters";
 

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.CheckReturnValue;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Optional;
  * They have no keys and stay on the members, so they do not replace a {@link Backup}. Immutable: every setter returns a new value. Values are
  * checked when a {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class SnapshotTimer {
     private final Duration every;
     private final int keep;

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.definition.Environment;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.function.UnaryOperator;
  * c.ssh(s -> s.user("ops").key(Path.of("~/.ssh/prod")).forHost("w1", h -> h.address("203.0.113.21")))
  * }</pre>
  */
+@CheckReturnValue
 public final class SshLogin {
     private final Values values;
 

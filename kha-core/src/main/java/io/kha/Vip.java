@@ -1,6 +1,7 @@
 package io.kha;
 
 import inet.ipaddr.IPAddress;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Ip;
 import java.util.Objects;
@@ -13,6 +14,7 @@ import java.util.function.UnaryOperator;
  * requests. Immutable: every setter returns a new value. Create one with {@link Endpoint#vip(String)}. Values are checked when a
  * {@link Cluster} is built.
  */
+@CheckReturnValue
 public final class Vip implements Endpoint {
     private final String notation;
     private final String interfaceName;

@@ -2,6 +2,7 @@ package io.kha.step;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.util.CheckReturnValue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -11,7 +12,7 @@ import java.util.function.Function;
 
 /**
  * Where and when a recipe runs a step. On each host, steps run in the order of the recipe. Hosts do not wait for each other, except as
- * stated here. If steps would wait for each other forever, the plan has an error.
+ * stated here, and for a step that was inserted by {@link Recipe#before} or {@link Recipe#after}. If steps would wait for each other forever, the plan has an error.
  *
  * @param step the step
  * @param where selects the hosts of a cluster
@@ -21,6 +22,7 @@ import java.util.function.Function;
  * @param gate the id of a later step that must be finished before the next host starts; empty for none. If the gate does not run on the
  *     host before (a step on the API never does), it runs again on all of its hosts, with fresh reads, before the next host is changed
  */
+@CheckReturnValue
 public record Placement(
         Step step,
         Function<Cluster, ? extends Collection<Host>> where,

@@ -1,11 +1,16 @@
 package io.kha.step;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.KhaException;
 import io.kha.internal.recipe.Drains;
 import io.kha.internal.recipe.StandardRecipe;
+import io.kha.internal.step.Anchored;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.CheckReturnValue;
+import io.kha.internal.util.Libraries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,6 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that build a cluster, in order. Immutable: every change returns a new recipe. */
+@CheckReturnValue
 public final class Recipe {
     private final List<Placement> placements;
 
@@ -57,6 +63,19 @@ public final class Recipe {
         return new Recipe(StandardRecipe.placements(api), api);
     }
 
+    /**
+     * Returns the recipe that a {@code Kha} has by default.
+     *
+     * @throws KhaException if the program does not have kha-k8s
+     */
+    public static Recipe standard() {
+        var api = Libraries.clusterApi();
+        if (api == null) {
+            throw new KhaException(ErrorCode.MISSING_DEPENDENCY, "no Kubernetes API client found: add the module kha-k8s");
+        }
+        return standard(api);
+    }
+
     /** Returns a recipe with these steps, in this order. */
     public static Recipe of(List<Placement> placements) {
         return new Recipe(placements, null);
@@ -73,21 +92,36 @@ public final class Recipe {
     }
 
     /**
-     * Returns this recipe with a further step, directly before the step with the given id.
+     * Returns this recipe with a further step, directly before the step with the given id. The new step waits for the earlier steps on all
+     * hosts, and ends on all of its hosts before the named step starts on any. For rolling steps, see {@link #after(String, Step, Function)}.
      *
      * @throws NoSuchElementException if the recipe has no such step; the message lists all steps
      */
     public Recipe before(String id, Step step, Function<Cluster, ? extends Collection<Host>> where) {
-        return insert(index(id), Placement.on(where, step));
+        return before(id, Placement.on(where, step));
+    }
+
+    /** Like {@link #before(String, Step, Function)}, for a step that is rolling or on the API. */
+    public Recipe before(String id, Placement placement) {
+        return insert(placement, id, true);
     }
 
     /**
-     * Returns this recipe with a further step, directly after the step with the given id. On each host, the new step runs after that step.
+     * Returns this recipe with a further step, directly after the step with the given id. The new step starts when that step and the earlier
+     * ones have ended on all hosts.
+     *
+     * <p>After a rolling step, and between such a step and a gate on the same hosts, a host that has the named step too does not wait for the
+     * other hosts. If the order cannot be kept in a cluster, the plan has an error.
      *
      * @throws NoSuchElementException if the recipe has no such step; the message lists all steps
      */
     public Recipe after(String id, Step step, Function<Cluster, ? extends Collection<Host>> where) {
-        return insert(index(id) + 1, Placement.on(where, step));
+        return after(id, Placement.on(where, step));
+    }
+
+    /** Like {@link #after(String, Step, Function)}, for a step that is rolling or on the API. */
+    public Recipe after(String id, Placement placement) {
+        return insert(placement, id, false);
     }
 
     /**
@@ -113,9 +147,10 @@ public final class Recipe {
         return new Recipe(next, api);
     }
 
-    private Recipe insert(int at, Placement placement) {
+    private Recipe insert(Placement p, String id, boolean before) {
+        var where = new Anchored(p.where(), id, before);
         var next = new ArrayList<>(placements);
-        next.add(at, placement);
+        next.add(index(id) + (before ? 0 : 1), new Placement(p.step(), where, p.after(), p.rolling(), p.gate()));
         return new Recipe(next, api);
     }
 
@@ -125,5 +160,10 @@ public final class Recipe {
             throw new NoSuchElementException("the recipe has no step " + id + "; its steps are " + ids);
         }
         return ids.indexOf(id);
+    }
+
+    @Override
+    public String toString() {
+        return "recipe with " + placements.size() + (placements.size() == 1 ? " step" : " steps");
     }
 }

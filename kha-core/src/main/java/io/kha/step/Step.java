@@ -30,7 +30,10 @@ public interface Step {
 
     /**
      * Returns the most that the step may do, for plans that cannot know yet what the step will find. The plan marks the step as "known
-     * after apply", and an apply does no more than this. By default, the plan has an error instead.
+     * after apply", and an apply does no more than this.
+     *
+     * <p>A step that creates missing objects through the API need not override this: kha plans what {@link #decide} would change now, or else
+     * in a cluster without any objects. For any other missing answer, the plan has an error by default.
      *
      * @param unknown the answer that is missing
      */

@@ -407,4 +407,9 @@ public final class SimulatedFleet implements Transport {
     FleetParts parts() {
         return parts;
     }
+
+    @Override
+    public String toString() {
+        return "simulated hosts " + hosts();
+    }
 }

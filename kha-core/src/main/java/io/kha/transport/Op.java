@@ -248,6 +248,11 @@ public sealed interface Op {
             this(argv, input, run, limit, makes, false, argv);
         }
 
+        /** Returns an operation that runs a program attached and without input, and stops it after the limit. It declares no effects. */
+        public static Exec of(Duration limit, String... argv) {
+            return new Exec(List.of(argv), null, null, limit, Map.of());
+        }
+
         /** Returns this operation for a run that was seen running. */
         public Exec joining() {
             return new Exec(argv, input, run, limit, makes, true, whole);

@@ -14,7 +14,6 @@ import io.kha.Metrics;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Progress;
-import io.kha.k8s.KubernetesApi;
 import io.kha.ssh.Ssh;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
@@ -151,7 +150,7 @@ final class FirstProgram {
     static Kha own(Ssh ssh, Step step) {
         // spotless:off
         // tag::recipe[]
-        var recipe = Recipe.standard(new KubernetesApi()).before("kubeadm/init", step, Cluster::masters);
+        var recipe = Recipe.standard().before("kubeadm/init", step, Cluster::masters);
         var kha = Kha.over(ssh, o -> o.recipe(recipe));
         // end::recipe[]
         // spotless:on

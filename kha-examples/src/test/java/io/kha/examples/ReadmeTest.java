@@ -14,6 +14,7 @@ import io.kha.Secret;
 import io.kha.internal.render.Flannel;
 import io.kha.k8s.KubernetesApi;
 import io.kha.step.Recipe;
+import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,9 @@ class ReadmeTest {
     void snippets_arePartsOfTheExamples() throws IOException {
         var regions = new HashSet<String>();
         for (var file : files(Path.of("src"), ".java")) {
+            regions.addAll(regions(Files.readString(file)));
+        }
+        for (var file : files(Path.of("src"), ".jsh")) { // bin/jshell-examples runs them
             regions.addAll(regions(Files.readString(file)));
         }
         var shown = new HashSet<String>();
@@ -90,6 +94,20 @@ class ReadmeTest {
         var outcomes = Embedded.several(List.of(cluster, TWO), SimulatedFleet::of, Runnable::run);
         assertEquals(2, outcomes.size());
         outcomes.forEach(Outcome::orThrow);
+    }
+
+    @Test
+    void stepWithABound_runsInANewCluster() {
+        var fleet = SimulatedFleet.of(TWO);
+        fleet.program("cp", (host, argv, input) -> {
+            host.write(argv.get(2), host.text(argv.get(1)));
+            return Program.ok("");
+        });
+        var recipe = Recipe.standard().after("kubeadm/init", new SharedCa(), Cluster::masters);
+        try (var kha = Kha.over(fleet, o -> o.recipe(recipe))) {
+            kha.apply(kha.plan(TWO)).orThrow();
+            assertTrue(fleet.hosts().get(0).text("/etc/cluster-ca.crt").contains("BEGIN CERTIFICATE"));
+        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.BackgroundThreads;
 import io.kha.internal.shell.Elevation;
 import io.kha.internal.shell.ShellConnection;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Connection;
 import io.kha.transport.Transport;
@@ -57,6 +58,7 @@ import net.schmizz.sshj.Config;
  *
  * <p>Immutable and thread-safe. Holds no connection, and no thread when none is open.
  */
+@CheckReturnValue
 public final class Ssh implements Transport {
     /** How many times longer a host that is busy with logins is left alone. */
     private static final int TURNED_AWAY = 4;

@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
+import io.kha.internal.step.Anchored;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import java.util.ArrayList;
@@ -26,15 +27,17 @@ final class Deadlock {
 
     private final Graph graph;
     private final Schedule schedule;
+    private final Recipe recipe;
 
-    private Deadlock(Graph graph) {
-        this.graph = graph;
+    private Deadlock(Cluster cluster, Recipe recipe) {
+        this.recipe = recipe;
+        this.graph = new Graph(cluster, recipe);
         this.schedule = new Schedule(graph);
     }
 
     /** Returns the error if the steps of a recipe wait for each other on the hosts of a cluster; empty if runs can end. */
     static Optional<Problem> of(Cluster cluster, Recipe recipe) {
-        var deadlock = new Deadlock(new Graph(cluster, Recipe.of(spans(recipe.placements()))));
+        var deadlock = new Deadlock(cluster, Recipe.of(spans(recipe.placements())));
         var ungated = recipe.placements().stream().filter(deadlock::ungated).findFirst();
         if (ungated.isPresent()) {
             return ungated.map(Deadlock::nowhere);
@@ -148,7 +151,17 @@ final class Deadlock {
         return wait.node() + " waits for " + wait.on() + (next == wait.on() ? "" : ", which comes after " + next);
     }
 
-    private static String remedy(List<Wait> circle) {
+    private String remedy(List<Wait> circle) {
+        for (var placement : recipe.placements()) {
+            var id = placement.step().id();
+            if (placement.where() instanceof Anchored step
+                    && placement.after().isEmpty()
+                    && !placement.rolling()
+                    && circle.stream().anyMatch(it -> List.of(it.node().place(), it.on().place()).contains(id))) {
+                return "place " + id + " only on hosts of " + step.anchor()
+                        + ", or outside of the steps that change one host at a time";
+            }
+        }
         var first = circle.get(0);
         if (!first.everywhere()) {
             var rolling = circle.stream().map(w -> w.node().step().id()).collect(Collectors.toCollection(TreeSet::new));

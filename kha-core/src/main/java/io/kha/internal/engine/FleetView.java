@@ -12,6 +12,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.ApiAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.TransportException;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,7 @@ final class FleetView implements PlannedFleet, FleetCache {
     private ReadDigests digests;
 
     private @Nullable FleetView advisory;
+    private @Nullable Function<Read.Api, ApiAnswer> assumed;
     private Predicate<String> postponed = step -> false;
 
     FleetView(Cluster cluster, Facts facts, @Nullable Overlay overlay, Inventory inventory, Cells cells, Instant now) {
@@ -100,6 +103,24 @@ final class FleetView implements PlannedFleet, FleetCache {
     FleetView postponing(Predicate<String> steps) {
         postponed = steps;
         return this;
+    }
+
+    /** A view in which the API gives these answers, unless a planned operation has declared one. */
+    Fleet assuming(Function<Read.Api, ApiAnswer> answers) {
+        var view = new FleetView(cluster, facts, overlay, inventory, cells, now).postponing(postponed);
+        view.digests = digests;
+        view.assumed = answers;
+        return view;
+    }
+
+    boolean lacksControlPlane() {
+        return Survey.mastersWithKubeconfig(cluster, facts).isEmpty();
+    }
+
+    /** Whether an earlier planned step gives a master an administrator's kubeconfig. */
+    boolean plansControlPlane() {
+        var over = overlay;
+        return over != null && cluster.masters().stream().anyMatch(m -> over.get(m, Survey.ADMIN) == Op.Unsettled.UNSETTLED);
     }
 
     /** Records in these digests what the next decisions are based on. */
@@ -186,6 +207,9 @@ final class FleetView implements PlannedFleet, FleetCache {
         @SuppressWarnings("unchecked") // every answer has the type its read names
         public <A> A get(Read<A> read) {
             var planned = overlay == null ? null : overlay.get(host, read);
+            if (assumed != null && read instanceof Read.Api api && !(planned instanceof ApiAnswer)) {
+                return (A) assumed.apply(api);
+            }
             if (planned == Op.Unsettled.UNSETTLED) {
                 throw new UnknownRead(host, read, UnknownRead.Why.UNSETTLED);
             }

@@ -156,6 +156,7 @@ final class Graph {
         recipe.placements()
                 .forEach(placement ->
                         order(placement, groups.getOrDefault(placement.step().id(), List.of())));
+        Insertions.order(this, recipe.placements());
         if (!repeats.isEmpty()) {
             nodes = withGates(nodes);
             byHost.replaceAll((host, own) -> withGates(own));
@@ -221,7 +222,8 @@ final class Graph {
         }
     }
 
-    private void follow(String id, String earlier) {
+    /** Lets a step wait until another is done on every host. */
+    void follow(String id, String earlier) {
         after.computeIfAbsent(id, s -> new LinkedHashSet<>()).add(earlier);
         before.computeIfAbsent(earlier, s -> new LinkedHashSet<>()).add(id);
     }
@@ -258,13 +260,14 @@ final class Graph {
         return remoteGates(next);
     }
 
-    private void hold(Node node, Node gate) {
+    /** Lets a node wait for one on another host. */
+    void hold(Node node, Node gate) {
         gates.computeIfAbsent(node, n -> new ArrayList<>()).add(gate);
         gated.computeIfAbsent(gate, g -> new ArrayList<>()).add(node);
     }
 
     @Nullable
-    private Node at(String step, Host host) {
+    Node at(String step, Host host) {
         return byStep.getOrDefault(step, Map.of()).get(host);
     }
 

@@ -247,7 +247,7 @@ final class Planner {
             return; // the host has said why
         }
         try {
-            var most = node.bound(fleet, unknown);
+            var most = DefaultBound.of(node, fleet, unknown);
             if (unknown.why() == UnknownRead.Why.UNANSWERED && most instanceof Decision.Refused) {
                 unanswered.add(unknown);
                 return;

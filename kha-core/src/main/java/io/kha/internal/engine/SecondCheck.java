@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.logs.LastErrors;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.step.GateCall;
+import io.kha.internal.step.Harmless;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -51,6 +52,11 @@ final class SecondCheck {
                     if (waits && waitedAgain.getOrDefault(node, 0) < WAITS) {
                         again.add(node); // what was there for a moment and went away again can be waited for again
                         continue;
+                    }
+                    if (!Harmless.isOwn(node.step()) && batch.reads.addAll(facts.asked(host))) {
+                        // A user's step may go by a read that it has not announced, whose answer is from before the change.
+                        survey.submit(host, batch.reads, () -> prove(host, batch, passed));
+                        return;
                     }
                     unchanged(host, node, c, batch.started(node));
                     return;

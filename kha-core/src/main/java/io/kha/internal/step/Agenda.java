@@ -44,11 +44,15 @@ public record Agenda(List<String> postponed, List<Move> moved) {
             if (to < 0 || from < to || end <= from) {
                 return recipe; // a user's recipe lacks one of them
             }
+            for (int i = from - 1; i > to && all.get(i).where() instanceof Anchored step; i--) {
+                from = step.before() ? i : from; // a user's step stays ahead of its anchor
+            }
+            var passed = ids.subList(to, from);
             var earlier = all.get(to).after();
             all.subList(from, end).replaceAll(it -> {
                 var after = new HashSet<>(it.after());
                 after.addAll(earlier);
-                ids.subList(to, from).forEach(after::remove);
+                passed.forEach(after::remove);
                 return new Placement(it.step(), it.where(), after, it.rolling(), it.gate());
             });
             // A gate also serves the rolling steps that stay ahead.

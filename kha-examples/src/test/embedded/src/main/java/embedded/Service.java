@@ -11,6 +11,7 @@ import io.kha.Report;
 import io.kha.ssh.*;
 import io.kha.ssh.Ssh;
 import io.kha.step.*;
+import io.kha.step.Recipe;
 import io.kha.testing.*;
 import io.kha.transport.*;
 import io.kha.transport.Transport;
@@ -39,7 +40,7 @@ public final class Service {
 
     /** Brings a cluster up, and gives what is wrong with it then. */
     public Report keep(Cluster cluster) {
-        try (var kha = Kha.over(transport)) {
+        try (var kha = Kha.over(transport, o -> o.recipe(Recipe.standard()))) {
             kha.apply(kha.plan(cluster)).orThrow();
             if (!kha.plan(cluster).isUpToDate()) {
                 throw new IllegalStateException("a second plan has changes");

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.restore;
 
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.AllAddons;
+import io.kha.internal.step.Anchored;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepSeries;
 import io.kha.step.Placement;
@@ -35,7 +36,8 @@ public final class RestoreAddons {
                 var where = Where.when(
                         cluster -> AllAddons.beforeNodes(cluster).isEmpty(),
                         cluster -> List.copyOf(p.where().apply(cluster)));
-                all.add(between ? new Placement(p.step(), where, p.after(), p.rolling(), p.gate()) : p);
+                var hosts = p.where() instanceof Anchored it ? new Anchored(where, it.anchor(), it.before()) : where;
+                all.add(between ? new Placement(p.step(), hosts, p.after(), p.rolling(), p.gate()) : p);
             }
         }
         return Recipe.of(all);
