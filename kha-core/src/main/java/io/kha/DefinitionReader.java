@@ -6,6 +6,7 @@ import io.kha.internal.definition.Located;
 import io.kha.internal.definition.NamedAddresses;
 import io.kha.internal.definition.Purpose;
 import io.kha.internal.userfiles.AllowedFolder;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The author still decides what runs as root on the allowed hosts, and can read all that you give. Add your own mirrors and programs
  * afterwards by {@link Cluster#with}, and give SSH keys to the transport.
  */
+@CheckReturnValue
 public final class DefinitionReader {
     private final Values values;
 
@@ -174,5 +176,10 @@ public final class DefinitionReader {
             throw new IllegalStateException("a definition needs at least one text or file");
         }
         return DefinitionText.confined(values.parts, values.confinement, values.secrets, values.wording, purpose);
+    }
+
+    @Override
+    public String toString() {
+        return "confined reader of " + Plan.counted(values.parts.size(), "document");
     }
 }

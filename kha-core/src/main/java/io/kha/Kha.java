@@ -12,6 +12,7 @@ import io.kha.internal.operations.TakeOver;
 import io.kha.internal.recipe.StandardChecks;
 import io.kha.internal.recipe.node.PoolsCheck;
 import io.kha.internal.util.Build;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
@@ -218,18 +219,21 @@ public final class Kha implements AutoCloseable {
      * Reads every host and returns the changes that an apply would make. Changes nothing. A host that does not answer is an error in the
      * plan. {@linkplain Downloads Downloads} the programs that the hosts need, unless the cache has them.
      *
-     * @param absent the names of hosts that are allowed to be absent, now and when the plan is applied. A named worker that answers
+     * @param absent the names of hosts that are allowed to be absent, now and when the plan is applied. They do not select the
+     *     hosts to change: a plan always covers all. A named worker that answers
      *     is left out too, with a warning, if the plan would otherwise be refused because of it, as for a full disk or a wrong clock. Masters
      *     and members of etcd that answer are never left out
      * @throws IllegalArgumentException if the cluster has no host of such a name
      * @throws InterruptedRunException if the calling thread is interrupted
      * @throws KhaException if a download fails, or this {@code Kha} is closed
      */
+    @CheckReturnValue
     public Plan plan(Cluster cluster, String... absent) {
         return plan(cluster, Progress.none(), absent);
     }
 
     /** The same, with a listener for the progress of downloads, such as {@link Progress#console()}. */
+    @CheckReturnValue
     public Plan plan(Cluster cluster, Consumer<? super Event> listener, String... absent) {
         return planned("plan", cluster, it -> it.plan(cluster, recipe, listener, absent));
     }
@@ -493,6 +497,7 @@ public final class Kha implements AutoCloseable {
      *
      * @param absent the names of hosts that are allowed to be absent, and then stay as they are
      */
+    @CheckReturnValue
     public Plan resetCluster(Cluster cluster, String... absent) {
         return calls.run("resetCluster", Calls.name(cluster), Kind.PLANNING, it -> it.resetCluster(cluster, absent));
     }
@@ -503,6 +508,7 @@ public final class Kha implements AutoCloseable {
      *
      * @param names the names of hosts of the cluster
      */
+    @CheckReturnValue
     public Plan resetHosts(Cluster cluster, String... names) {
         return planned("resetHosts", cluster, it -> it.resetHosts(cluster, names));
     }
@@ -597,6 +603,7 @@ public final class Kha implements AutoCloseable {
      * @param absent the names of workers that are allowed to be absent
      * @throws IllegalArgumentException if a name is not that of a worker, or is that of a member of etcd
      */
+    @CheckReturnValue
     public Plan undoRestore(Cluster cluster, String... absent) {
         return planned("undoRestore", cluster, it -> it.undoRestore(cluster, recipe, absent));
     }
@@ -606,6 +613,7 @@ public final class Kha implements AutoCloseable {
      *
      * @param keys what to replace; later stages need none, and take no others. An authority becomes the definition's, or else a new one
      */
+    @CheckReturnValue
     public Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
         return planned("rotate", cluster, it -> it.rotate(cluster, stage, keys));
     }
@@ -617,6 +625,7 @@ public final class Kha implements AutoCloseable {
      *
      * @param absent the names of hosts that are allowed to be absent, and then keep their certificates
      */
+    @CheckReturnValue
     public Plan renew(Cluster cluster, String... absent) {
         return planned("renew", cluster, it -> it.renew(cluster, absent));
     }

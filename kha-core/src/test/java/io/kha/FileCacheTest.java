@@ -73,7 +73,7 @@ class FileCacheTest {
             first = all.get(0);
             assertEquals(Set.of(first), Set.copyOf(all));
             try (var kha = Kha.over(SimulatedFleet.of(cluster), o -> o.fileCache(cache))) {
-                kha.plan(cluster);
+                var unused = kha.plan(cluster);
             }
             assertSame(first.sha256(), kubelet(cache, cluster).sha256());
             assertTrue(Files.exists(first.path()));

@@ -1,5 +1,6 @@
 package io.kha;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -105,8 +106,8 @@ class SystemNamesTest {
                             c -> c.pools(Pool.named("first").hosts("m1").system(s -> s.services(unit)))));
             pooled(s -> s.services(unit, "nfs-client.target"));
         }
-        PLAIN.with(
-                c -> c.endpoint(Endpoint.existing("10.0.0.80", 6443)).system(s -> s.services("keepalived", "nginx")));
+        assertDoesNotThrow(() -> PLAIN.with(
+                c -> c.endpoint(Endpoint.existing("10.0.0.80", 6443)).system(s -> s.services("keepalived", "nginx"))));
     }
 
     @Test

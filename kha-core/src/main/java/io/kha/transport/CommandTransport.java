@@ -5,6 +5,7 @@ import io.kha.Secret;
 import io.kha.internal.shell.CommandShell;
 import io.kha.internal.shell.Elevation;
 import io.kha.internal.shell.ShellConnection;
+import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Lists;
 import io.kha.transport.TransportException.Kind;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.function.Function;
  * uploads and tunnels. The client must pass standard input and output on unchanged and at once, without a terminal, and end when its
  * connection is dead. Several run at a time, also for one host. Immutable and thread-safe; the given functions must be thread-safe too.
  */
+@CheckReturnValue
 public final class CommandTransport implements Transport {
     /** OpenSSH's client has one exit status for all its errors. */
     private static final List<Map.Entry<String, Kind>> OPENSSH = List.of(

@@ -195,9 +195,9 @@ class BundleTest {
         var sent = operations(fleet, "m");
         try (var kha = kha(fleet)) {
             var told = new ArrayList<String>();
-            kha.plan(first, event -> told.add(event.toString()));
+            var unused = kha.plan(first, event -> told.add(event.toString()));
             assertTrue(told.contains("unpacking kube-proxy-v1.33.90-arm64.tar from the bundle, 0 MB"), told::toString);
-            kha.plan(first, event -> fail("nothing is left to unpack: " + event));
+            var unused2 = kha.plan(first, event -> fail("nothing is left to unpack: " + event));
             Converged.to(kha, first);
             assertTrue(fleet.host("m").text("/usr/bin/kubelet").endsWith("1.33.90/arm64\n"));
             assertTrue(fleet.host("w").text("/usr/local/bin/containerd").endsWith("/amd64\n"));

@@ -84,7 +84,7 @@ final class CrossingSite {
 
     private static CrossingSite build(Layout layout) {
         var builders = new ArrayList<Cluster.Builder>();
-        layout.cluster(PROGRAMS)
+        var unused = layout.cluster(PROGRAMS)
                 .with(c -> builders.add(c.masters(named("m1 m2 m3")).workers(named("w1 w2"))));
         var cluster = builders.get(0).build(Wording.COMMAND);
         var site = new CrossingSite(layout, SimulatedFleet.of(HOSTS), cluster);

@@ -4,9 +4,11 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Problem;
 import io.kha.internal.step.Agenda;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Steps that a program inserts into the standard recipe. */
@@ -109,7 +112,9 @@ class CustomStepsTest {
 
     private static List<String> remedies(Cluster cluster, Recipe recipe) {
         try (var kha = kha(SimulatedFleet.of(cluster), recipe)) {
-            return kha.plan(cluster).errors().stream().map(Problem::remedy).toList();
+            var plan = kha.plan(cluster);
+            assertEquals(ErrorCode.INVALID_RECIPE, assertThrows(KhaException.class, () -> kha.apply(plan)).code());
+            return plan.errors().stream().map(Problem::remedy).toList();
         }
     }
 

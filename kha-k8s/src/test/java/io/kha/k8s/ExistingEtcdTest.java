@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -125,11 +126,11 @@ class ExistingEtcdTest {
     @Test
     void whatNeedsKhasOwnEtcdIsRefused(@TempDir Path folder) {
         var backup = Backup.at(folder.resolve("backup"));
-        Stream.<Runnable>of(
+        Stream.<Supplier<?>>of(
                         () -> kha.backup(CLUSTER, backup),
                         () -> kha.restore(CLUSTER, backup),
                         () -> kha.undoRestore(CLUSTER))
-                .forEach(call -> says(assertThrows(KhaException.class, call::run), "restores an existing etcd"));
+                .forEach(call -> says(assertThrows(KhaException.class, call::get), "restores an existing etcd"));
         says(
                 assertThrows(IllegalArgumentException.class, () -> kha.drill(CLUSTER, d -> d.parts(Drill.ETCD))),
                 "existing etcd");

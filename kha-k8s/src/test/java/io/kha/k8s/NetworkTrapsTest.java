@@ -272,8 +272,10 @@ class NetworkTrapsTest extends WithSnapshots {
             assertTrue(kha.adopt(hosts.get(0)).kubeadm().hasApiserverProxy());
             says(
                     "the proxy's password would be in",
-                    refusal(() -> proxied.with(
-                            c -> c.system(s -> s.proxy(PROXY.user("kha").password(Secret.of("hunter2")))))));
+                    refusal(() -> {
+                        var unused = proxied.with(
+                                c -> c.system(s -> s.proxy(PROXY.user("kha").password(Secret.of("hunter2")))));
+                    }));
         }
         var dropped = kha.plan(direct);
         says("apiserver", dropped.diff());

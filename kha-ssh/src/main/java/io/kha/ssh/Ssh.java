@@ -177,7 +177,7 @@ public final class Ssh implements Transport {
 
     /** Adds a private key to log in with, as {@link #key(String)} does. */
     public Ssh key(Path path) {
-        noKey(path.toString());
+        var unused = noKey(path.toString());
         Path file = Settings.expand(path);
         if (Files.isDirectory(file)) {
             throw new IllegalArgumentException(

@@ -1,5 +1,6 @@
 package io.kha.ssh;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -45,7 +46,7 @@ class KeyFileTest {
 
     @BeforeAll
     static void write_keys() throws Exception {
-        Ssh.as("ops"); // tells sshj to leave the JVM's providers alone
+        var unused = Ssh.as("ops"); // tells sshj to leave the JVM's providers alone
         for (String type : List.of("ed25519", "rsa", "ecdsa")) {
             for (String form : type.equals("ed25519") ? List.of("RFC4716") : List.of("RFC4716", "PEM", "PKCS8")) {
                 for (String words : List.of("", WORDS)) {
@@ -284,9 +285,9 @@ class KeyFileTest {
                 "the given private key could not be read: this is the public half of a key: give the private half",
                 assertThrows(IllegalArgumentException.class, () -> Ssh.as("ops").key(Secret.of("ssh-ed25519 AAAA")))
                         .getMessage());
-        Ssh.as("ops")
+        assertDoesNotThrow(() -> Ssh.as("ops")
                 .key("/home/ops/.ssh/id_ed25519\n")
                 .key("keys/My Key (2026).pem")
-                .key("~/.ssh/id_rsa");
+                .key("~/.ssh/id_rsa"));
     }
 }

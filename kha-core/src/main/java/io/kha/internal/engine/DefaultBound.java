@@ -1,6 +1,8 @@
 package io.kha.internal.engine;
 
+import io.kha.ErrorCode;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -27,7 +29,7 @@ final class DefaultBound {
             return node.bound(fleet, unknown);
         }
         if (!later && !fleet.plansControlPlane()) {
-            return Decision.refused(
+            return ErrorCodes.refused(fleet, ErrorCode.INVALID_RECIPE,
                     node.step().id(),
                     "the step needs the Kubernetes API before the cluster has one",
                     "place it later, such as after " + StepId.NODES_READY.id() + ", or override Step.bound");
@@ -37,7 +39,7 @@ final class DefaultBound {
         return now.filter(it -> !(it instanceof Decision.Satisfied))
                 .or(() -> decided(node, fleet.assuming(DefaultBound::nothing)).filter(Decision.Change.class::isInstance))
                 .or(() -> now)
-                .orElseGet(() -> Decision.refused(
+                .orElseGet(() -> ErrorCodes.refused(fleet, ErrorCode.INVALID_RECIPE,
                         node.step().id(),
                         "the step cannot be planned: " + ReadName.of(unknown.read()) + " of " + unknown.host()
                                 + " is only known after earlier steps have run",

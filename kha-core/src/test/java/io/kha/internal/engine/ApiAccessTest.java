@@ -64,11 +64,11 @@ class ApiAccessTest {
     void aKubeconfigThatIsThereNoMoreIsNotUsedAnyMore() {
         admin(bench.fleet, "old");
         try (var kha = kha(Placement.onApi(GivenApi.object("/a")))) {
-            kha.plan(bench.cluster);
-            kha.plan(bench.cluster);
+            var unused = kha.plan(bench.cluster);
+            var unused2 = kha.plan(bench.cluster);
             assertEquals(List.of("prod old"), api.dials, "the connection is kept");
             admin(bench.fleet, "new");
-            kha.plan(bench.cluster);
+            var unused3 = kha.plan(bench.cluster);
             assertEquals(List.of("prod old", "prod new"), api.dials);
         }
     }
@@ -77,7 +77,7 @@ class ApiAccessTest {
     void verifyDoesNotTrustAKeptConnection() {
         admin(bench.fleet, "same");
         try (var kha = kha(Placement.onApi(GivenApi.object("/a")))) {
-            kha.plan(bench.cluster);
+            var unused = kha.plan(bench.cluster);
             api.check = config -> {
                 throw new TransportException(Kind.TIMEOUT, "kubernetes-api", "etcd is gone");
             };

@@ -303,7 +303,7 @@ class EndedEarlyTest {
             for (var host : bench.cluster.hosts()) {
                 nobodyHolds(host.name());
             }
-            kha.plan(bench.cluster);
+            var unused = kha.plan(bench.cluster);
             assertEquals(1, told.size(), told::toString);
         }
     }
@@ -313,7 +313,7 @@ class EndedEarlyTest {
         var before = ThreadsTest.ours();
         var closed = new ArrayList<String>();
         var kha = kha(new Stubborn(hosts, closed), everywhere(file("/opt/a", "x")));
-        kha.plan(bench.cluster);
+        var unused = kha.plan(bench.cluster);
         assertThrows(IllegalStateException.class, kha::close);
         assertEquals(
                 List.of("m1", "m2", "m3", "transport"), closed.stream().sorted().toList());
