@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.kha.Backup;
 import io.kha.Cancellation;
+import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.Definition;
 import io.kha.ErrorCode;
 import io.kha.Finding;
@@ -23,12 +26,22 @@ import io.kha.RunFailedException;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.testing.Fault;
 import io.kha.transport.Connection;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -183,6 +197,49 @@ class ErrorCodesTest extends WithSeededHosts {
                 point -> point.op() instanceof Op.Exec exec && exec.describe().contains("drain"),
                 Fault.exit(1, "Cannot evict pod as it would violate the pod's disruption budget."));
         thrown(ErrorCode.DRAIN_BLOCKED, kha.apply(kha.plan(upgrade.cluster()))::orThrow);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, download-failed", "404, download-refused", "200, invalid-definition"})
+    void aManifestWhoseSiteIsDownIsRetried(int status, String id) throws IOException {
+        var site = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        site.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(status, -1);
+            exchange.close();
+        });
+        site.start();
+        try {
+            var url = URI.create("http://127.0.0.1:" + site.getAddress().getPort() + "/network.yaml");
+            thrown(ErrorCode.of(id), () -> planWith(c -> c.network(Cni.manifest(PODS, url))));
+        } finally {
+            site.stop(0);
+        }
+    }
+
+    private record Own(String id, String title, Supplier<Decision> decision) implements Step {
+        @Override
+        public List<Read<?>> reads(Scope scope) {
+            return List.of();
+        }
+
+        @Override
+        public Decision decide(Seen seen, Fleet all) {
+            return decision.get();
+        }
+    }
+
+    private Plan planOf(Supplier<Decision> decision) {
+        use(Recipe.of(List.of(Placement.on(Cluster::workers, new Own("host/gpu", "has a GPU", decision)))));
+        return kha.plan(cluster);
+    }
+
+    @Test
+    void aUsersStepMayChooseItsCode() {
+        thrown(ErrorCode.CUSTOM, planOf(() -> Decision.refused("w1", "no GPU", "add one"))::orThrow);
+        var plan = planOf(() -> {
+            throw ErrorCode.HOST_UNFIT.exception("no GPU");
+        });
+        thrown(ErrorCode.HOST_UNFIT, plan::orThrow);
     }
 
     @Test
