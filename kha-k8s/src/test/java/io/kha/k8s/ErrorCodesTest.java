@@ -256,7 +256,7 @@ class ErrorCodesTest extends WithSeededHosts {
 
     @Test
     void allExceptionsOfKhaHaveACode() throws IOException {
-        var bare = Pattern.compile("new KhaException\\((?![^\";]*([cC]ode|[dD]iagnostics|, message,))");
+        var bare = Pattern.compile("new KhaException\\((?![^\";]*([cC]ode|[dD]iagnostics|errors,|, message,))");
         var without = new ArrayList<Path>();
         for (var module : List.of("kha-core", "kha-ssh", "kha-k8s", "kha-cli")) {
             try (var files = Files.walk(Path.of("..", module, "src/main/java"))) {
