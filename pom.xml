@@ -177,6 +177,11 @@
   </build>
 
   <profiles>
+    <!-- The Spring Boot example. Other builds leave it out, and download nothing of Spring. -->
+    <profile>
+      <id>service</id>
+      <modules><module>kha-examples/service</module></modules>
+    </profile>
     <!-- The static checks: the formatter, Error Prone and NullAway. They see only what is compiled, so begin with clean. -->
     <profile>
       <id>checks</id>

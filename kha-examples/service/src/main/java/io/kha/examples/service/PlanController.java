@@ -1,0 +1,110 @@
+package io.kha.examples.service;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kha.ClusterStatus;
+import io.kha.ErrorCode;
+import io.kha.KhaException;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The HTTP API. kha's values go out as they are, since Jackson writes them in kha's documented form. */
+@RestController
+class PlanController {
+    private static final Map<ErrorCode, Integer> STATUS = Map.of(
+            ErrorCode.NOT_ALLOWED, 403, ErrorCode.NOT_FOUND, 404, ErrorCode.LOCKED, 409, ErrorCode.LOCAL_IO, 500);
+
+    record Review(UUID id, String summary, String diff, List<String> losses) {}
+
+    private final Clusters clusters;
+    private final PlanStore store;
+
+    PlanController(Clusters clusters, PlanStore store) {
+        this.clusters = clusters;
+        this.store = store;
+    }
+
+    @PostMapping("/plans")
+    Review create(InputStream body) throws IOException {
+        var definition = new String(body.readNBytes(1 << 20), UTF_8);
+        if (body.read() != -1) {
+            throw ErrorCode.INVALID_DEFINITION.exception("a definition may have at most 1 MiB");
+        }
+        return review(clusters.plan(definition));
+    }
+
+    @GetMapping("/plans/{id}")
+    Review review(@PathVariable UUID id) {
+        var plan = clusters.load(id);
+        var losses = plan.destroys().stream().map(Object::toString).distinct().toList();
+        return new Review(id, plan.summary(), plan.diff(), losses);
+    }
+
+    @PostMapping("/plans/{id}/run")
+    void approve(@PathVariable UUID id, @RequestBody List<String> confirmedLosses) {
+        if (!review(id).losses().equals(confirmedLosses)) {
+            throw ErrorCode.UNSAFE_CHANGE.exception("confirm the losses exactly as /plans/" + id + " lists them");
+        }
+        clusters.start(id);
+    }
+
+    @GetMapping("/plans/{id}/run")
+    Map<String, Object> state(@PathVariable UUID id) {
+        var entry = store.get(id);
+        return Map.of("approved", entry.approved(), "outcome", entry.outcome());
+    }
+
+    @DeleteMapping("/plans/{id}/run")
+    void cancel(@PathVariable UUID id) {
+        clusters.cancel(id);
+    }
+
+    @GetMapping("/plans/{id}/status")
+    ClusterStatus status(@PathVariable UUID id) {
+        return clusters.status(id);
+    }
+
+    /** Holds the request's thread until the run ends, or a write shows that the client has left. */
+    @GetMapping("/plans/{id}/events")
+    void events(@PathVariable UUID id, HttpServletResponse response) throws IOException, InterruptedException {
+        var run = clusters.run(id).orElse(null);
+        var sent = 0;
+        for (var ended = false; run != null && !ended; ) {
+            ended = run.ended().await(100, TimeUnit.MILLISECONDS);
+            while (sent < run.events().size()) {
+                send(response, "progress", run.events().get(sent++));
+            }
+        }
+        send(response, "end", state(id));
+    }
+
+    private static void send(HttpServletResponse response, String name, Object data) throws IOException {
+        var event = "event: " + name + "\ndata: " + JsonMapper.shared().writeValueAsString(data) + "\n\n";
+        response.setContentType("text/event-stream");
+        response.getOutputStream().write(event.getBytes(UTF_8));
+        response.flushBuffer();
+    }
+
+    /** The code decides the HTTP status; no message is parsed. */
+    @ExceptionHandler
+    ResponseEntity<KhaException> error(KhaException e) {
+        return ResponseEntity.status(STATUS.getOrDefault(e.code(), e.retryable() ? 503 : 422))
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(e);
+    }
+}
