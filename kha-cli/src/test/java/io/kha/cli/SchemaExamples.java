@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Holds the YAML of the manual against the schemas, as an editor does. */
 final class SchemaExamples {
-    /** Keys in sentences that are not the definition's: of Kubernetes, the kubelet, and the charts of Cilium and Calico. */
+    /** Keys in sentences that are not the definition's: of Kubernetes, the kubelet, and charts. */
     private static final Set<String> OTHERS = Set.of(
             "ipFamilyPolicy",
             "imagePullPolicy",
@@ -23,6 +23,8 @@ final class SchemaExamples {
             "routingMode",
             "underlayProtocol",
             "linuxDataplane",
+            "replicas",
+            "image.tag",
             "operator.replicas");
 
     private static final JsonSchemaFactory VALIDATORS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7);

@@ -1,6 +1,8 @@
 package io.kha.k8s.mistakes;
 
+import io.kha.Plan;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.StepSeries;
 import io.kha.k8s.KubernetesApi;
 import io.kha.step.Placement;
@@ -11,6 +13,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A protection that is taken out of kha: a step names no losses any more, or the hosts lack one of kha's notes. */
@@ -59,6 +62,10 @@ enum Gap {
                 .distinct()
                 .toArray(Class<?>[]::new);
         InvocationHandler handler = (proxy, method, arguments) -> {
+            // A chart's step compares its losses with the plan once more before Helm runs, so that goes too.
+            if (method.getName().equals("decide") && arguments[1] instanceof FleetCache run) {
+                run.runCache().put(Plan.class, Optional.empty());
+            }
             try {
                 return method.getName().equals("losses") ? List.of() : method.invoke(step, arguments);
             } catch (InvocationTargetException e) {

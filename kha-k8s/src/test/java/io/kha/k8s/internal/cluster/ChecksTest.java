@@ -13,6 +13,7 @@ import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
+import io.kha.k8s.internal.json.Yamls;
 import io.kha.step.Check;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
@@ -56,14 +57,15 @@ class ChecksTest {
         return found(
                 new HostPortsForwarded(),
                 healthy()
-                        .there(PortsLeftFree.PODS, ApiDocs.list(pod))
+                        .there(PortsLeftFree.PODS, ApiDocs.list(Yamls.read(pod).toString()))
                         .told("w1", HostPortRules.READ, new CommandAnswer(0, rules, "")));
     }
 
     @Test
     void anApiServiceWithoutAServer() {
-        var broken = "{metadata: {name: v1.example.org}, spec: {service: {namespace: web, name: api}},"
-                + " status: {conditions: [{type: Available, status: 'False', reason: ServiceNotFound}]}}";
+        var broken = Yamls.read("{metadata: {name: v1.example.org}, spec: {service: {namespace: web, name: api}},"
+                        + " status: {conditions: [{type: Available, status: 'False', reason: ServiceNotFound}]}}")
+                .toString();
         var given = healthy().there(AggregatedApis.PATH, ApiDocs.list(broken, broken.replace("False", "True")));
         assertEquals(
                 List.of(
