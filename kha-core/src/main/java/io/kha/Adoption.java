@@ -60,8 +60,7 @@ final class Adoption {
         }
         var told = Problem.warning(
                 "history",
-                "the definition is that of revision " + revision.number()
-                        + ", whose apply has not ended",
+                "the definition is that of revision " + revision.number() + ", whose apply has not ended",
                 "read its plan before you apply it");
         var warnings = revision.ended() ? List.<Problem>of() : List.of(told);
         return Optional.of(new Cluster(

@@ -216,7 +216,11 @@ final class Calls {
                 spare.turn.acquireUninterruptibly();
                 FailLate.of(
                         List.<Runnable>of(
-                                main.engine()::close, spare.engine()::close, transport::close, main::close, spare::close),
+                                main.engine()::close,
+                                spare.engine()::close,
+                                transport::close,
+                                main::close,
+                                spare::close),
                         Runnable::run);
             }
         }

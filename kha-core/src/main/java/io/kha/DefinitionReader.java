@@ -133,7 +133,8 @@ public final class DefinitionReader {
     public DefinitionReader allow(String... keys) {
         for (var key : keys) {
             if (!Confinement.ALLOWABLE.matcher(key).matches()) {
-                throw new IllegalArgumentException(key + " is not among the keys that can be allowed: " + Confinement.ALLOWABLE.pattern().replace("\\", ""));
+                throw new IllegalArgumentException(key + " is not among the keys that can be allowed: "
+                        + Confinement.ALLOWABLE.pattern().replace("\\", ""));
             }
         }
         return allowing(c -> c.allowed = Lists.concat(c.allowed, List.of(keys)));

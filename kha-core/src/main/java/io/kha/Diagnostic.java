@@ -95,7 +95,9 @@ public final class Diagnostic implements JsonDocument {
     /** Returns the code, where, what and remedy in one line. */
     @Override
     public String toString() {
-        var at = position.line > 0 ? source().map(it -> it + ":").orElse("") + position.line + ":" + position.column : "";
+        var at = position.line > 0
+                ? source().map(it -> it + ":").orElse("") + position.line + ":" + position.column
+                : "";
         return Stream.of(at, code.id(), where(), what(), remedy())
                 .filter(it -> !it.isEmpty())
                 .collect(Collectors.joining(": "));

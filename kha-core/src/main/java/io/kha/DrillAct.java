@@ -112,6 +112,7 @@ public final class DrillAct implements JsonDocument {
 
     @Override
     public String toString() {
-        return part + ": " + (problem.isEmpty() ? "longest outage " + longestOutage().toMillis() + " ms" : problem);
+        return part + ": "
+                + (problem.isEmpty() ? "longest outage " + longestOutage().toMillis() + " ms" : problem);
     }
 }

@@ -23,7 +23,8 @@ public record MaintenanceWindow(LocalTime from, LocalTime until, ZoneId zone) {
     public MaintenanceWindow {
         Objects.requireNonNull(zone, "zone");
         if (from.equals(Objects.requireNonNull(until, "until"))) {
-            throw ErrorCode.INVALID_CALL.exception("the window opens and closes at " + from + ": give two different times");
+            throw ErrorCode.INVALID_CALL.exception(
+                    "the window opens and closes at " + from + ": give two different times");
         }
     }
 

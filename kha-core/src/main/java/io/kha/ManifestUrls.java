@@ -21,9 +21,7 @@ final class ManifestUrls {
 
     static void route(MutableDraft values) {
         var downloads = Optional.ofNullable(values.downloads);
-        downloads
-                .flatMap(Downloads::bundle)
-                .ifPresent(file -> give(values, url -> BundleSource.manifest(file, url)));
+        downloads.flatMap(Downloads::bundle).ifPresent(file -> give(values, url -> BundleSource.manifest(file, url)));
         downloads
                 .flatMap(Downloads::proxy)
                 .ifPresent(proxy -> change(values, manifest -> manifest.by(url -> download(url, proxy))));

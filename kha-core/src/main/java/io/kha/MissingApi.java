@@ -14,7 +14,8 @@ final class MissingApi {
     private MissingApi() {}
 
     static Plan addTo(Plan plan) {
-        var error = Diagnostics.error(ErrorCode.MISSING_DEPENDENCY, plan.cluster().name(), WHAT, REMEDY);
+        var error =
+                Diagnostics.error(ErrorCode.MISSING_DEPENDENCY, plan.cluster().name(), WHAT, REMEDY);
         return PlanCodes.adding(plan, List.of(error));
     }
 

@@ -86,7 +86,9 @@ public sealed interface Outcome extends JsonDocument {
                 f -> f.remaining.end(
                         Diagnostics.error(ErrorCode.UNKNOWN, f.failure.host(), f.failure.said(), f.failure.remedy())),
                 c -> c.remaining.end(c.reason()
-                        .map(why -> c.remaining.diagnostics().get(c.remaining.problems().indexOf(why)))
+                        .map(why -> c.remaining
+                                .diagnostics()
+                                .get(c.remaining.problems().indexOf(why)))
                         .orElseGet(() -> Diagnostics.error(ErrorCode.CANCELLED, "", c.toString(), ""))));
     }
 

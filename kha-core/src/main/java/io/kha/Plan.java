@@ -126,10 +126,11 @@ public final class Plan implements JsonDocument {
     public static Plan read(Cluster cluster, String json) {
         var document = PlanDocument.read(json, cluster.wording());
         if (!document.cluster().equals(cluster.name())) {
-            throw ErrorCode.OTHER_CLUSTER.exception("the plan is for cluster \"" + document.cluster() + "\", not for \"" + cluster.name()
-                    + "\": read it with the cluster it was made for");
+            throw ErrorCode.OTHER_CLUSTER.exception("the plan is for cluster \"" + document.cluster() + "\", not for \""
+                    + cluster.name() + "\": read it with the cluster it was made for");
         }
-        var problems = document.problems().stream().map(PlanDocument.Coded::read).toList();
+        var problems =
+                document.problems().stream().map(PlanDocument.Coded::read).toList();
         return new Plan(
                 Resolution.recorded(cluster, document.addresses()),
                 document.steps(),

@@ -35,7 +35,8 @@ public record Rehearsal(
         Map<String, Long> counts,
         boolean decrypted,
         List<String> failures,
-        List<String> warnings) implements JsonDocument {
+        List<String> warnings)
+        implements JsonDocument {
     public Rehearsal {
         counts = Collections.unmodifiableMap(new TreeMap<>(counts));
         failures = List.copyOf(failures);

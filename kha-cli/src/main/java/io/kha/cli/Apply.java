@@ -69,7 +69,8 @@ final class Apply extends ChangingCommand {
     @Override
     Plan plan(Kha kha, Cluster cluster) {
         if (saved != null && absent.names().length > 0) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "a saved plan says which hosts may be absent: give --absent to kha plan");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL, "a saved plan says which hosts may be absent: give --absent to kha plan");
         }
         return saved == null ? kha.plan(cluster, absent.names()) : Plan.read(cluster, saved);
     }

@@ -42,8 +42,10 @@ final class Approval {
 
     private void require(Terminal terminal, String cluster, boolean destroys, String options) throws IOException {
         if (name != null && !name.equals(cluster)) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "Nothing was changed: --confirm names " + name + ", but the definition is that of "
-                    + cluster + ".");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL,
+                    "Nothing was changed: --confirm names " + name + ", but the definition is that of " + cluster
+                            + ".");
         }
         if (name != null || (yes && !destroys)) {
             return;
@@ -57,8 +59,10 @@ final class Approval {
         terminal.err().flush();
         var answer = terminal.in().readLine();
         if (answer == null) {
-            throw new KhaException(ErrorCode.CANCELLED, "\nNothing was changed, because nobody answered. To go on without a question, add "
-                    + options + ".");
+            throw new KhaException(
+                    ErrorCode.CANCELLED,
+                    "\nNothing was changed, because nobody answered. To go on without a question, add " + options
+                            + ".");
         }
         if (!answer.strip().equals(destroys ? cluster : "yes")) {
             throw new KhaException(ErrorCode.CANCELLED, "Nothing was changed.");

@@ -43,13 +43,17 @@ final class BackupCommand extends ClusterCommand {
     @Override
     void checkOptions() {
         if (snapshot != null && survivor != null) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "a backup has one source: give either --snapshot or --survivor");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL, "a backup has one source: give either --snapshot or --survivor");
         }
         if (BackupKey.isStream(target) && json()) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "the backup and --json cannot share standard output: name a file, or drop --json");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL,
+                    "the backup and --json cannot share standard output: name a file, or drop --json");
         }
         if (BackupKey.isStream(target) && !terminal().window().equals(Window.NONE)) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "a backup is not written to a terminal: name a file, or add a pipe");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL, "a backup is not written to a terminal: name a file, or add a pipe");
         }
     }
 
@@ -70,9 +74,7 @@ final class BackupCommand extends ClusterCommand {
             terminal().err().println("Checked the backup, and wrote it to standard output.");
             return Main.DONE;
         }
-        result(
-                "Wrote and checked " + target + ".",
-                Map.of("file", target.toString(), "snapshotBytes", size));
+        result("Wrote and checked " + target + ".", Map.of("file", target.toString(), "snapshotBytes", size));
         return Main.DONE;
     }
 }

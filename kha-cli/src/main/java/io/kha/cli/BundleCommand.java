@@ -89,7 +89,9 @@ final class BundleCommand extends Subcommand {
 
     private Bundle checked() {
         if (helm != null || !architectures.isEmpty() || !images.isEmpty() || !leftOut.isEmpty()) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "--check writes nothing: leave out --arch, --image, --without-image and --helm");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL,
+                    "--check writes nothing: leave out --arch, --image, --without-image and --helm");
         }
         var bundle = target != null ? target : named(definition());
         terminal().err().println("checking the digests in " + bundle);
@@ -105,8 +107,9 @@ final class BundleCommand extends Subcommand {
     private Path named(Cluster cluster) {
         return cluster.downloads()
                 .flatMap(Downloads::bundle)
-                .orElseThrow(() ->
-                        new KhaException(ErrorCode.INVALID_CALL, "the definition names no bundle: give a file, as in kha bundle prod.bundle"));
+                .orElseThrow(() -> new KhaException(
+                        ErrorCode.INVALID_CALL,
+                        "the definition names no bundle: give a file, as in kha bundle prod.bundle"));
     }
 
     private void options(Bundle.Options options) {

@@ -71,7 +71,9 @@ abstract class ClusterCommand extends HostsCommand {
     @Override
     final int execute() throws IOException {
         if (simulated && simulatedIn.isGiven()) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "--simulated forgets its hosts, and --simulated-in keeps them: give one of the two");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL,
+                    "--simulated forgets its hosts, and --simulated-in keeps them: give one of the two");
         }
         checkOptions();
         boolean builds = simulated && needsCluster();

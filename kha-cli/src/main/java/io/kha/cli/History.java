@@ -62,8 +62,10 @@ final class History extends HostsCommand {
         var revision = all.stream()
                 .filter(each -> each.number() == wanted)
                 .findFirst()
-                .orElseThrow(() -> new KhaException(ErrorCode.NOT_FOUND, "the history has no revision " + wanted + ", only "
-                        + all.stream().map(Revision::number).toList()));
+                .orElseThrow(() -> new KhaException(
+                        ErrorCode.NOT_FOUND,
+                        "the history has no revision " + wanted + ", only "
+                                + all.stream().map(Revision::number).toList()));
         printFile(revision.definition(), revision);
         terminal().err().print(needs(revision, terminal()));
         return Main.DONE;

@@ -60,7 +60,8 @@ final class Init extends Subcommand {
     public Integer call() throws IOException {
         var file = onlyFile();
         if (Files.exists(file)) {
-            throw new KhaException(ErrorCode.LOCAL_IO, file + " exists, and kha does not overwrite it: name another file with --file");
+            throw new KhaException(
+                    ErrorCode.LOCAL_IO, file + " exists, and kha does not overwrite it: name another file with --file");
         }
         var text = resource("cluster.yaml");
         List<Problem> warnings = List.of();
@@ -81,9 +82,9 @@ final class Init extends Subcommand {
         }
         Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         people().println("Wrote " + file
-                        + (inventory == null
-                                ? ". Put your hosts and networks into it, then run kha plan.\nTo try it as it is, run kha apply --simulated."
-                                : ". Check its name, roles, version and network, then run kha plan."));
+                + (inventory == null
+                        ? ". Put your hosts and networks into it, then run kha plan.\nTo try it as it is, run kha apply --simulated."
+                        : ". Check its name, roles, version and network, then run kha plan."));
         document(Map.of("file", file.toString(), "problems", warnings));
         return Main.DONE;
     }

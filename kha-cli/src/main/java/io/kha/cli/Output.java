@@ -18,7 +18,9 @@ final class Output {
 
     /** Looks at the words itself, because picocli stops at the first wrong one. */
     Output(String... args) {
-        json = Stream.of(args).takeWhile(word -> !word.equals("--")).anyMatch(word -> word.matches("--json(?i)(=true)?"));
+        json = Stream.of(args)
+                .takeWhile(word -> !word.equals("--"))
+                .anyMatch(word -> word.matches("--json(?i)(=true)?"));
     }
 
     boolean isJson() {
@@ -46,8 +48,11 @@ final class Output {
     /** Only the first call prints. A command has neither a result nor an error if a signal ends it. */
     synchronized void print(Consumer<String> out) {
         if (json && !printed) {
-            var last = document != null ? document : new KhaException(ErrorCode.INTERRUPTED, "a signal has stopped kha");
-            var text = last instanceof String written ? written : new ObjectMapper().valueToTree(last).toPrettyString();
+            var last =
+                    document != null ? document : new KhaException(ErrorCode.INTERRUPTED, "a signal has stopped kha");
+            var text = last instanceof String written
+                    ? written
+                    : new ObjectMapper().valueToTree(last).toPrettyString();
             printed = true;
             out.accept(text.stripTrailing() + "\n");
         }

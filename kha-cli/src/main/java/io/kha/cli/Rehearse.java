@@ -33,7 +33,9 @@ final class Rehearse extends ClusterCommand {
     @Override
     void checkOptions() {
         if ((backup == null) == (snapshot == null)) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "name one thing to rehearse: a backup's file, - for standard input, or --snapshot");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL,
+                    "name one thing to rehearse: a backup's file, - for standard input, or --snapshot");
         }
     }
 

@@ -30,7 +30,9 @@ final class Reset extends ChangingCommand {
     @Override
     Plan plan(Kha kha, Cluster cluster) {
         if (all != hosts.isEmpty() || (!all && absent.names().length > 0)) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "name either hosts, or --cluster for all of them; only --cluster takes --absent");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL,
+                    "name either hosts, or --cluster for all of them; only --cluster takes --absent");
         }
         return all ? kha.resetCluster(cluster, absent.names()) : kha.resetHosts(cluster, hosts.toArray(String[]::new));
     }

@@ -49,7 +49,8 @@ final class Restore extends ChangingCommand {
                         .filter(given -> given)
                         .count()
                 != 1) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "name one thing to restore: a backup's file, --snapshot or --undo");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL, "name one thing to restore: a backup's file, --snapshot or --undo");
         }
         if (backup != null) {
             return kha.restore(cluster, key.from(backup, terminal()), absent.names());

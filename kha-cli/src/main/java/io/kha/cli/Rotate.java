@@ -46,7 +46,8 @@ final class Rotate extends ChangingCommand {
                 .toList();
         int at = words.indexOf(word.toLowerCase(Locale.ROOT).replace('_', '-'));
         if (at < 0) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "one of " + String.join(", ", words) + " was expected, not " + word);
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL, "one of " + String.join(", ", words) + " was expected, not " + word);
         }
         return all[at];
     }

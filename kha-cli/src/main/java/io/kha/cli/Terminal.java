@@ -28,7 +28,8 @@ record Terminal(
     void printFile(String text) {
         out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
         if (out.checkError()) {
-            throw new KhaException(ErrorCode.LOCAL_IO, "standard output did not take all of the text: discard what has arrived");
+            throw new KhaException(
+                    ErrorCode.LOCAL_IO, "standard output did not take all of the text: discard what has arrived");
         }
     }
 

@@ -18,7 +18,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "validate",
         description = "Checks the definition and its files, without hosts, network or secrets.",
-        footer = {"%nExamples:", "  kha validate", "  kha validate -f base.yaml -f prod.yaml --print", "  kha validate --untrusted pr -f pr/cluster.yaml"})
+        footer = {
+            "%nExamples:",
+            "  kha validate",
+            "  kha validate -f base.yaml -f prod.yaml --print",
+            "  kha validate --untrusted pr -f pr/cluster.yaml"
+        })
 final class Validate extends Subcommand {
     @Option(
             names = "--print",
@@ -43,13 +48,17 @@ final class Validate extends Subcommand {
     @Override
     public Integer call() {
         if (untrusted == null ? allowed.length > 0 : print) {
-            throw new KhaException(ErrorCode.INVALID_CALL, print ? "give --print without --untrusted and --allow" : "--allow needs --untrusted");
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL,
+                    print ? "give --print without --untrusted and --allow" : "--allow needs --untrusted");
         }
         if (print) {
             var text = files().toYaml();
             printFile(text, Map.of("definition", text));
         } else {
-            List<?> warnings = untrusted != null ? confined(untrusted) : files().validate(login.ssh(terminal().environment())::check);
+            List<?> warnings = untrusted != null
+                    ? confined(untrusted)
+                    : files().validate(login.ssh(terminal().environment())::check);
             warnings.forEach(warning -> terminal().err().println(terminal().shown("warning: " + warning)));
             result("The definition is valid.", Map.of("outcome", "valid", "problems", warnings));
         }
@@ -72,7 +81,9 @@ final class Validate extends Subcommand {
             reader = reader.file(file);
         }
         var found = reader.validate();
-        var errors = found.stream().filter(it -> it.severity() == Problem.Severity.ERROR).toList();
+        var errors = found.stream()
+                .filter(it -> it.severity() == Problem.Severity.ERROR)
+                .toList();
         if (!errors.isEmpty()) {
             var lines = errors.stream().map(it -> "\n  - " + it).collect(Collectors.joining());
             throw new KhaException(errors, "the definition is not valid:" + lines, null);

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** With --json, every command prints exactly one document, however it ends. */
 class JsonOutputTest {
     private static final ObjectMapper ONE = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    private static final Set<String> COMMANDS = new TreeSet<>(Terminals.commandLine().getSubcommands().keySet());
+    private static final Set<String> COMMANDS =
+            new TreeSet<>(Terminals.commandLine().getSubcommands().keySet());
     private static final Set<String> WITHOUT_FILE = Set.of("schema", "completion", "version");
     private static final String DEFINITION =
             "{name: prod, kubernetes: 1.36.2, masters: [10.0.0.11], network: {bridge: 10.244.0.0/16}}";
@@ -70,13 +71,28 @@ class JsonOutputTest {
 
     private JsonNode fails(String line, String outcome, ErrorCode code) throws IOException {
         var json = kha(1, line, "retryable", "diagnostics/0/code");
-        assertEquals(outcome + " " + code, json.path("outcome").asText() + " " + json.path("code").asText(), line);
+        assertEquals(
+                outcome + " " + code,
+                json.path("outcome").asText() + " " + json.path("code").asText(),
+                line);
         return json;
     }
 
     @Test
     void aWrongOptionOrAMissingFile() throws IOException {
-        var arguments = Map.of("backup", "./b", "diagnose", "./d", "kubeconfig", "./k", "rehearse", "./b", "rotate", "issue-new", "simulate", "--off m1 --simulated-in ./");
+        var arguments = Map.of(
+                "backup",
+                "./b",
+                "diagnose",
+                "./d",
+                "kubeconfig",
+                "./k",
+                "rehearse",
+                "./b",
+                "rotate",
+                "issue-new",
+                "simulate",
+                "--off m1 --simulated-in ./");
         for (var command : COMMANDS) {
             if (command.equals("completion")) { // picocli's own, which ignores options
                 kha(0, "completion --wrong", "text");
@@ -98,7 +114,8 @@ class JsonOutputTest {
         var page = Files.readString(Path.of("../docs/reference/json.md"));
         var listed = page.lines()
                 .filter(line -> line.matches("\\| `[a-z].*"))
-                .flatMap(line -> Stream.of(line.split("\\|")[1].replaceAll("[` ]", "").split(",")));
+                .flatMap(line ->
+                        Stream.of(line.split("\\|")[1].replaceAll("[` ]", "").split(",")));
         assertEquals(List.copyOf(COMMANDS), listed.sorted().toList());
         assertEquals(
                 ONE.readTree(page.split("```(json)?")[1]), kha(1, "history --backup ./b --encryption-key backup.key"));
@@ -175,7 +192,9 @@ class JsonOutputTest {
                 .start();
         assertTrue(process.errorReader(UTF_8).lines().anyMatch(line -> line.startsWith("Any other run")));
         process.toHandle().destroy(); // leaves its streams open
-        assertEquals("interrupted", ONE.readTree(process.getInputStream()).path("code").asText());
+        assertEquals(
+                "interrupted",
+                ONE.readTree(process.getInputStream()).path("code").asText());
         assertEquals(143, process.waitFor());
     }
 }

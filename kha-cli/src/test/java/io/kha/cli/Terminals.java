@@ -29,6 +29,7 @@ final class Terminals {
     }
 
     static CommandLine commandLine() {
-        return Main.commandLine(of(OutputStream.nullOutputStream(), SimulatedFleet.of(Hosts.range("10.0.0.11", 1))), new Output());
+        return Main.commandLine(
+                of(OutputStream.nullOutputStream(), SimulatedFleet.of(Hosts.range("10.0.0.11", 1))), new Output());
     }
 }

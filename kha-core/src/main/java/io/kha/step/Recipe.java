@@ -71,7 +71,8 @@ public final class Recipe {
     public static Recipe standard() {
         var api = Libraries.clusterApi();
         if (api == null) {
-            throw new KhaException(ErrorCode.MISSING_DEPENDENCY, "no Kubernetes API client found: add the module kha-k8s");
+            throw new KhaException(
+                    ErrorCode.MISSING_DEPENDENCY, "no Kubernetes API client found: add the module kha-k8s");
         }
         return standard(api);
     }

@@ -53,7 +53,8 @@ public final class UnknownRead extends RuntimeException {
         this(host, read, why, words, List.of(read), cause);
     }
 
-    private UnknownRead(Host host, Read<?> read, Why why, String words, List<Read<?>> reads, @Nullable Throwable cause) {
+    private UnknownRead(
+            Host host, Read<?> read, Why why, String words, List<Read<?>> reads, @Nullable Throwable cause) {
         super(message(host, read, why, words), cause, false, false);
         this.words = words;
         this.host = host;

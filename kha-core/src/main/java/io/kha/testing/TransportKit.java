@@ -150,7 +150,10 @@ public final class TransportKit {
         var ops = List.of(exec(List.of("true")), exec(List.of("false")), exec(List.of("touch", late.path())));
         var reply = connection.execute(new Batch(ops, List.of(late), lease.epoch()), watch);
         expect("the exit statuses that the watch gets", List.of(0, 1), seen);
-        expect("those of the reply", seen, reply.results().stream().map(OpResult::exit).toList());
+        expect(
+                "those of the reply",
+                seen,
+                reply.results().stream().map(OpResult::exit).toList());
         expect("the reads after a failure", Map.of(late, FileState.ABSENT), reply.answers());
     }
 

@@ -46,7 +46,10 @@ class TransportKitTest {
 
     private List<String> left() throws IOException {
         try (var files = Files.walk(folder)) {
-            return files.skip(1).map(file -> folder.relativize(file).toString()).sorted().toList();
+            return files.skip(1)
+                    .map(file -> folder.relativize(file).toString())
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -55,7 +55,8 @@ class CommandTransportTest {
     void aSilentClientIsEnded() throws Exception {
         var silent = client("echo $$ >\"$0\"; echo log in first >&2; exec sleep 50");
         refused(Kind.UNREACHABLE, "within 1 s: log in first", silent.connectTimeout(Duration.ofSeconds(1)));
-        var process = ProcessHandle.of(Long.parseLong(Files.readString(folder.resolve("file")).strip()));
+        var process = ProcessHandle.of(
+                Long.parseLong(Files.readString(folder.resolve("file")).strip()));
         if (process.isPresent()) {
             process.get().onExit().get(10, TimeUnit.SECONDS);
         }

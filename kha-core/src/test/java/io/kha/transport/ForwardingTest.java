@@ -26,7 +26,8 @@ class ForwardingTest {
     private final Map<Class<?>, Object> values = new HashMap<>();
 
     ForwardingTest() {
-        var cluster = Definition.parse("{name: a, kubernetes: 1.35.8, masters: [10.0.0.11], network: {bridge: 10.244.0.0/16}}");
+        var cluster = Definition.parse(
+                "{name: a, kubernetes: 1.35.8, masters: [10.0.0.11], network: {bridge: 10.244.0.0/16}}");
         values.putAll(Map.of(String.class, "text", int.class, 7, boolean.class, true, Duration.class, Duration.ZERO));
         values.putAll(Map.of(Cluster.class, cluster, Host.class, Host.of("10.0.0.11"), Clock.class, Clock.systemUTC()));
         values.putAll(Map.of(Batch.class, Batch.reading(List.of()), Reply.class, new Reply(List.of(), Map.of())));

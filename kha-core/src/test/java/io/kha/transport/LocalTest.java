@@ -1,6 +1,5 @@
 package io.kha.transport;
 
-
 import io.kha.Host;
 import io.kha.fixtures.Needs;
 import io.kha.testing.TransportKit;

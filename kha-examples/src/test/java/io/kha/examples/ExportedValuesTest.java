@@ -23,13 +23,15 @@ class ExportedValuesTest {
     @Test
     void noValuePrintsAsAHashCode() throws Exception {
         var unreadable = new TreeSet<String>();
-        for (var line : ApiListing.of(Cluster.class, Step.class, Transport.class, SimulatedFleet.class, Ssh.class, KubernetesApi.class)) {
+        for (var line : ApiListing.of(
+                Cluster.class, Step.class, Transport.class, SimulatedFleet.class, Ssh.class, KubernetesApi.class)) {
             var type = Class.forName(line.split(" ")[0]);
             if (!Modifier.isAbstract(type.getModifiers())
                     && !TOOLS.contains(type.getSimpleName())
                     && type.getMethod("toString").getDeclaringClass() == Object.class
                     && Stream.of(type.getMethods())
-                            .anyMatch(it -> it.getDeclaringClass() != Object.class && !Modifier.isStatic(it.getModifiers()))) {
+                            .anyMatch(it ->
+                                    it.getDeclaringClass() != Object.class && !Modifier.isStatic(it.getModifiers()))) {
                 unreadable.add(type.getName());
             }
         }

@@ -9,14 +9,18 @@ record Jackson(Object mapper) {
     }
 
     static Jackson of(String root) throws ReflectiveOperationException {
-        return new Jackson(Class.forName(root + ".databind.ObjectMapper").getConstructor().newInstance());
+        return new Jackson(
+                Class.forName(root + ".databind.ObjectMapper").getConstructor().newInstance());
     }
 
     String write(Object value) throws ReflectiveOperationException {
-        return (String) mapper.getClass().getMethod("writeValueAsString", Object.class).invoke(mapper, value);
+        return (String)
+                mapper.getClass().getMethod("writeValueAsString", Object.class).invoke(mapper, value);
     }
 
     Object read(String json, Class<?> type) throws ReflectiveOperationException {
-        return mapper.getClass().getMethod("readValue", String.class, Class.class).invoke(mapper, json, type);
+        return mapper.getClass()
+                .getMethod("readValue", String.class, Class.class)
+                .invoke(mapper, json, type);
     }
 }

@@ -125,7 +125,8 @@ class JsonFormsTest {
                 new Event.Reconnected("m1", "step", "a reset"),
                 new Report(List.of("etcd"), List.of(new Finding(Finding.Severity.ERROR, "etcd", "m1", "down", "look"))),
                 new UnfinishedWork("apply", List.of("m1"), "it stopped", "apply"),
-                new Rehearsal(Optional.empty(), Optional.empty(), at, took, 0, 0, Map.of(), false, List.of(), List.of()),
+                new Rehearsal(
+                        Optional.empty(), Optional.empty(), at, took, 0, 0, Map.of(), false, List.of(), List.of()),
                 DrillReport.of("prod", at, at, it -> it.act("etcd", at, at, act -> act.failover("m1", at, "m2", took))),
                 new Access(Secret.of(PASSWORD)),
                 new KhaException(ErrorCode.LOCAL_IO, "two\nlines", new IllegalStateException(PASSWORD)),
@@ -194,7 +195,11 @@ class JsonFormsTest {
     }
 
     private static List<String> words(String cell) {
-        return Pattern.compile("`(.+?)`").matcher(cell).results().map(it -> it.group(1)).toList();
+        return Pattern.compile("`(.+?)`")
+                .matcher(cell)
+                .results()
+                .map(it -> it.group(1))
+                .toList();
     }
 
     @Test
@@ -313,7 +318,8 @@ class JsonFormsTest {
             var values = new ArrayList<>(madeUp());
             values.add(Definition.parse(DEFINITION));
             for (var jackson : Jackson.both()) {
-                assertTrue(Kha.class.getModule().isNamed() && jackson.mapper().getClass().getModule().isNamed());
+                assertTrue(Kha.class.getModule().isNamed()
+                        && jackson.mapper().getClass().getModule().isNamed());
                 for (var value : values) {
                     var own = value instanceof JsonDocument it ? it.toJson() : JSON.writeValueAsString(value);
                     assertEquals(JSON.readTree(own), JSON.readTree(jackson.write(value)));

@@ -27,7 +27,8 @@ class PublishedTest {
             }
         }
         for (var jar : List.of("bcprov", "bcpkix", "bcutil")) {
-            published.put(jar + "-jdk18on", texts(pom("."), "//bouncycastle.version").get(0));
+            published.put(
+                    jar + "-jdk18on", texts(pom("."), "//bouncycastle.version").get(0));
         }
         var bom = pom("kha-bom");
         var names = texts(bom, "//dependency/artifactId");

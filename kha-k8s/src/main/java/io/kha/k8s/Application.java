@@ -191,7 +191,8 @@ public final class Application {
     }
 
     private Doc now(Workload deployment) {
-        return api.object(deployment.path()).orElseThrow(() -> ErrorCode.NOT_FOUND.exception("the cluster has no " + deployment));
+        return api.object(deployment.path())
+                .orElseThrow(() -> ErrorCode.NOT_FOUND.exception("the cluster has no " + deployment));
     }
 
     private Workload deployment() {

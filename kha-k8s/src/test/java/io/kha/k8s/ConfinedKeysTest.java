@@ -49,8 +49,7 @@ class ConfinedKeysTest {
     private static final FileTime NEVER = FileTime.fromMillis(1000);
     private static final String BASE = """
             {"name": "prod", "kubernetes": "1.36.2", "masters": ["10.0.0.11"], "network": {"bridge": "10.244.0.0/16"}}""";
-    private static final DefinitionReader READER =
-            DefinitionReader.confined().networks("10.0.0.0/24");
+    private static final DefinitionReader READER = DefinitionReader.confined().networks("10.0.0.0/24");
 
     /** Values for the keys that are required beside the one that is tried. */
     private static final Map<String, String> BESIDE = Map.of(
@@ -109,7 +108,11 @@ class ConfinedKeysTest {
         }
         schema.path("anyOf").forEach(form -> walk(form, name, around, keys));
         if (schema.has("items")) {
-            walk(schema.get("items"), name, it -> around.apply(JSON.createArrayNode().add(it)), keys);
+            walk(
+                    schema.get("items"),
+                    name,
+                    it -> around.apply(JSON.createArrayNode().add(it)),
+                    keys);
         }
         var fields = new LinkedHashMap<String, JsonNode>();
         schema.path("properties").properties().forEach(it -> fields.put(it.getKey(), it.getValue()));
@@ -120,8 +123,8 @@ class ConfinedKeysTest {
         var values = new HashMap<>(BESIDE);
         values.putAll(Map.of("repository", url, "url", url, "issuer", url.replace("http:", "https:")));
         schema.path("required").forEach(it -> beside.put(it.asText(), values.getOrDefault(it.asText(), "a")));
-        fields.forEach((key, value) ->
-                walk(value, name + "." + key, it -> around.apply(beside.deepCopy().set(key, it)), keys));
+        fields.forEach((key, value) -> walk(
+                value, name + "." + key, it -> around.apply(beside.deepCopy().set(key, it)), keys));
     }
 
     private static String text(Key key, String value) throws IOException {
@@ -213,7 +216,9 @@ class ConfinedKeysTest {
         var cluster = reader.manifests(any -> map).read().with(c -> c.downloads(d -> d.proxy(HttpProxy.at(url))));
         assertEquals(map, ((Manifests) cluster.addons().all().get(0)).text());
         var without = reader.manifests(any -> null);
-        assertEquals(ErrorCode.NOT_ALLOWED, assertThrows(KhaException.class, without::read).code());
+        assertEquals(
+                ErrorCode.NOT_ALLOWED,
+                assertThrows(KhaException.class, without::read).code());
         assertEquals(List.of(), Diagnostics.errors(without.validate()));
         var bundle = assertThrows(KhaException.class, () -> Bundle.write(cluster, folder.resolve("bundle")));
         assertEquals(ErrorCode.NOT_ALLOWED, bundle.code());
@@ -224,7 +229,8 @@ class ConfinedKeysTest {
     void aTrustedDefinitionReachesTheDummies() throws IOException {
         var thrown = assertThrows(KhaException.class, () -> Definition.parse("extends: " + file));
         assertTrue(thrown.getMessage().contains(MARK), thrown::getMessage);
-        assertThrows(KhaException.class, () -> Definition.parse("addons: {install: [{name: a, manifests: '" + url + "'}]}"));
+        assertThrows(
+                KhaException.class, () -> Definition.parse("addons: {install: [{name: a, manifests: '" + url + "'}]}"));
         assertEquals(1, requests.get());
     }
 }

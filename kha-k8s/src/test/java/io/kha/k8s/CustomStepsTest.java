@@ -1,5 +1,10 @@
 package io.kha.k8s;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -34,11 +39,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 /** Steps that a program inserts into the standard recipe. */
 class CustomStepsTest {
     private static final String TEAM = "/api/v1/namespaces/team";
@@ -47,8 +47,9 @@ class CustomStepsTest {
             .masters(Host.of("m1", "10.0.0.11"))
             .workers(Host.of("w1", "10.0.0.21"), Host.of("w2", "10.0.0.22"))
             .network(Cni.flannel("10.244.0.0/16")));
-    private static final Cluster HA = SMALL.with(c -> c.masters(Host.of("m1", "10.0.0.11"), Host.of("m2", "10.0.0.12"), Host.of("m3", "10.0.0.13"))
-            .endpoint(Endpoint.vip("10.0.0.10").port(8443).keepalived().nginx()));
+    private static final Cluster HA = SMALL.with(
+            c -> c.masters(Host.of("m1", "10.0.0.11"), Host.of("m2", "10.0.0.12"), Host.of("m3", "10.0.0.13"))
+                    .endpoint(Endpoint.vip("10.0.0.10").port(8443).keepalived().nginx()));
 
     private final List<String> order = new ArrayList<>();
 
@@ -71,12 +72,18 @@ class CustomStepsTest {
 
     private static Step mark(String name) {
         var path = "/etc/" + name;
-        return new Custom("site/" + name, seen -> seen.file(path).isFile(), new Op.WriteFile(path, "0644", "root:root", Content.of("yes")));
+        return new Custom(
+                "site/" + name,
+                seen -> seen.file(path).isFile(),
+                new Op.WriteFile(path, "0644", "root:root", Content.of("yes")));
     }
 
     private static Step namespace(Predicate<Seen> holds) {
         var body = Content.of("{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"team\"}}");
-        return new Custom("site/team", holds, new Op.Api("create team", "POST", "/api/v1/namespaces", "application/json", body, Map.of()));
+        return new Custom(
+                "site/team",
+                holds,
+                new Op.Api("create team", "POST", "/api/v1/namespaces", "application/json", body, Map.of()));
     }
 
     private static Placement team() {
@@ -113,7 +120,9 @@ class CustomStepsTest {
     private static List<String> remedies(Cluster cluster, Recipe recipe) {
         try (var kha = kha(SimulatedFleet.of(cluster), recipe)) {
             var plan = kha.plan(cluster);
-            assertEquals(ErrorCode.INVALID_RECIPE, assertThrows(KhaException.class, () -> kha.apply(plan)).code());
+            assertEquals(
+                    ErrorCode.INVALID_RECIPE,
+                    assertThrows(KhaException.class, () -> kha.apply(plan)).code());
             return plan.errors().stream().map(Problem::remedy).toList();
         }
     }
@@ -125,7 +134,9 @@ class CustomStepsTest {
                 .after("kubeadm/init", mark("founded"), Cluster::hosts)
                 .after("endpoint/nginx", mark("balanced"), Cluster::hosts)
                 .before("kubeadm/join", team())
-                .after("dns/spread", Placement.on(Cluster::workers, mark("late")).rolling(""));
+                .after(
+                        "dns/spread",
+                        Placement.on(Cluster::workers, mark("late")).rolling(""));
 
         apply(SimulatedFleet.of(HA), HA, Recipe.of(recipe.placements()));
 
@@ -136,7 +147,8 @@ class CustomStepsTest {
 
     @Test
     void aStepKeepsItsPlaceAmongAddons_andWhereItsAnchorDoesNotRun() {
-        var cluster = SMALL.with(c -> c.addons(SMALL.addons().add(Manifests.of("web", "{apiVersion: v1, kind: Namespace, metadata: {name: web}}"))));
+        var cluster = SMALL.with(c -> c.addons(
+                SMALL.addons().add(Manifests.of("web", "{apiVersion: v1, kind: Namespace, metadata: {name: web}}"))));
         var recipe = Recipe.standard()
                 .after("binaries/node", mark("founded"), Cluster::workers)
                 .before("addons/installed", mark("early"), Cluster::workers)
@@ -172,14 +184,16 @@ class CustomStepsTest {
     @Test
     void anImpossibleOrderIsRefused() {
         assertEquals(
-                List.of("place site/team only on hosts of upgrade/kubelet, or outside of the steps that change one host at a time"),
+                List.of(
+                        "place site/team only on hosts of upgrade/kubelet, or outside of the steps that change one host at a time"),
                 remedies(SMALL, Recipe.standard().after("upgrade/kubelet", team())));
     }
 
     @Test
     void aStepOnTheApiWorksInANewCluster_anUpgrade_andARestore(@TempDir Path folder) {
         var fleet = SimulatedFleet.of(SMALL);
-        var listing = namespace(seen -> seen.api("/api/v1/namespaces").found() && seen.api(TEAM).found());
+        var listing = namespace(
+                seen -> seen.api("/api/v1/namespaces").found() && seen.api(TEAM).found());
         var newer = SMALL.with(c -> c.kubernetes("1.37.0"));
         var backup = Backup.at(folder.resolve("backup"));
         try (var kha = kha(fleet, Recipe.standard().after("dns/spread", Placement.onApi(listing)))) {
@@ -199,8 +213,12 @@ class CustomStepsTest {
 
     @Test
     void aStepThatCannotBePlannedIsToldWhatHelps() {
-        var copy = new Custom("site/ca", seen -> seen.text(CA).equals(seen.text("/etc/ca.crt")), Op.Exec.of(Duration.ofSeconds(5), "cp", CA, "/etc"));
-        var ifThere = Placement.onApi(namespace(seen -> !seen.api("/api/v1/namespaces/default").found()));
+        var copy = new Custom(
+                "site/ca",
+                seen -> seen.text(CA).equals(seen.text("/etc/ca.crt")),
+                Op.Exec.of(Duration.ofSeconds(5), "cp", CA, "/etc"));
+        var ifThere = Placement.onApi(
+                namespace(seen -> !seen.api("/api/v1/namespaces/default").found()));
         var bound = List.of("override Step.bound, and return the most that the step may do");
 
         assertEquals(bound, remedies(SMALL, Recipe.standard().after("kubeadm/init", copy, Cluster::masters)));

@@ -177,7 +177,8 @@ class DeepVerificationTest {
         fleet.host("m1").write("/var/lib/kha/cluster", "other\n");
         assertEquals(
                 ErrorCode.OTHER_CLUSTER,
-                assertThrows(KhaException.class, () -> kha.verifyDeeply(cluster)).code());
+                assertThrows(KhaException.class, () -> kha.verifyDeeply(cluster))
+                        .code());
         assertEquals(List.of(), objects(fleet));
     }
 

@@ -57,11 +57,19 @@ class DefinitionReaderTest {
         assertEquals(
                 Definition.parse(BASE.replace("1.36.2", "1.37.0")),
                 READER.text("new", "kubernetes: 1.37.0").read());
-        var error = Diagnostics.errors(READER.text("new", "# more\nworkers: [10.0.0.21, 10.0.0.999]").validate()).get(0);
+        var error = Diagnostics.errors(READER.text("new", "# more\nworkers: [10.0.0.21, 10.0.0.999]")
+                        .validate())
+                .get(0);
         assertEquals(
                 List.of("new", 2, 22, "workers[1]", ErrorCode.INVALID_DEFINITION),
-                List.of(error.source().orElseThrow(), error.line().orElseThrow(), error.column().orElseThrow(), error.where(), error.code()));
-        assertEquals(2, READER.text("new", "a: b\n  c: d").validate().get(0).line().orElseThrow());
+                List.of(
+                        error.source().orElseThrow(),
+                        error.line().orElseThrow(),
+                        error.column().orElseThrow(),
+                        error.where(),
+                        error.code()));
+        assertEquals(
+                2, READER.text("new", "a: b\n  c: d").validate().get(0).line().orElseThrow());
         assertThrows(IllegalArgumentException.class, () -> READER.text("base", ""));
         assertThrows(IllegalStateException.class, DefinitionReader.confined()::read);
     }
@@ -79,13 +87,15 @@ class DefinitionReaderTest {
                   mirror: https://10.9.0.8/files
                   sites: {github.com: "https://10.9.0.9"}
                   proxy: http://10.9.0.10:3128
-                """).allow("ssh.jump", "ssh.address", "downloads.mirror", "downloads.sites", "downloads.proxy");
+                """)
+                .allow("ssh.jump", "ssh.address", "downloads.mirror", "downloads.sites", "downloads.proxy");
         assertEquals(
                 "workers[0] workers[1].ssh.address pools[0].hosts[1] pools[0].hosts[2] pools[0].ssh.jump etcd.members[0] leaving[0]"
                         + " leaving[0].ssh.jump ssh.jump endpoint downloads.mirror downloads.sites.github.com downloads.proxy",
                 String.join(" ", refused(reader)));
         assertEquals(16, reader.addresses().size());
-        var allowed = reader.networks("10.9.0.0/28", "fd00::/64").addresses(Set.of("w1.example.org", "api.example.org")::contains);
+        var allowed = reader.networks("10.9.0.0/28", "fd00::/64")
+                .addresses(Set.of("w1.example.org", "api.example.org")::contains);
         assertEquals(4, allowed.read().workers().size());
         assertEquals(List.of("masters[0]"), refused(DefinitionReader.confined().text("base", BASE)));
     }
@@ -110,10 +120,22 @@ class DefinitionReaderTest {
         Files.createSymbolicLink(own.resolve("up"), folder);
         Files.createSymbolicLink(own.resolve("git"), own.resolve(".git"));
         Files.createSymbolicLink(own.resolve("dangling"), folder.resolve("none"));
-        Files.createSymbolicLink(Files.createDirectories(own.resolve("chart/templates")).resolve("a.yaml"), outside);
+        Files.createSymbolicLink(
+                Files.createDirectories(own.resolve("chart/templates")).resolve("a.yaml"), outside);
         var reader = READER.folder(own);
         for (var path : List.of(
-                outside.toString(), "../outside.yaml", "../none", "../own2", "link", "{arch}", "up/outside.yaml", "up/none", "dangling", "chart", ".git/config", "git/config")) {
+                outside.toString(),
+                "../outside.yaml",
+                "../none",
+                "../own2",
+                "link",
+                "{arch}",
+                "up/outside.yaml",
+                "up/none",
+                "dangling",
+                "chart",
+                ".git/config",
+                "git/config")) {
             assertEquals(
                     List.of("addons.install[0].chart"),
                     refused(reader.text("more", "addons: {install: [{name: a, chart: '" + path + "'}]}")),
@@ -127,7 +149,9 @@ class DefinitionReaderTest {
     @Test
     void whatTheCallerGivesReachesTheHosts() throws IOException {
         Files.createSymbolicLink(folder.resolve("link"), Files.writeString(folder.resolve("motd"), "hello"));
-        var reader = READER.folder(folder).secrets(Map.of("a", Secret.of("dummy-secret"))::get).text("more", """
+        var reader = READER.folder(folder)
+                .secrets(Map.of("a", Secret.of("dummy-secret"))::get)
+                .text("more", """
                 system:
                   files: {/etc/a: {file: link}, /etc/b: {secret: {env: PATH}}, /etc/c: {secret: {secret: a}}}
                 """);

@@ -285,7 +285,8 @@ class DrainGatesTest {
                     public Reply execute(Batch batch, Watch watch) throws InterruptedException {
                         for (int i = 0; i < batch.ops().size() && host.name().equals("w2"); i++) {
                             if (batch.ops().get(i) instanceof Op.Exec exec && "drain".equals(exec.run())) {
-                                super.execute(new Batch(batch.ops().subList(0, i + 1), List.of(), batch.epoch()), watch);
+                                super.execute(
+                                        new Batch(batch.ops().subList(0, i + 1), List.of(), batch.epoch()), watch);
                                 token.cancel();
                                 Thread.sleep(30_000);
                             }

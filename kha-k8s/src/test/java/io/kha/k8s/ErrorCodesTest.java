@@ -104,11 +104,16 @@ class ErrorCodesTest extends WithSeededHosts {
         try (var other = failing(host -> kind)) {
             var refused = other.plan(cluster);
             assertEquals(retryable, thrown(code, () -> other.apply(refused)).retryable());
-            assertEquals(refused.diagnostics(), Plan.read(cluster, refused.toJson()).diagnostics());
+            assertEquals(
+                    refused.diagnostics(), Plan.read(cluster, refused.toJson()).diagnostics());
             for (var each : List.of(plan, Plan.read(cluster, plan.toJson()))) {
                 var failed = assertInstanceOf(Outcome.Failed.class, other.apply(each));
                 assertEquals(code, failed.code());
-                assertSame(failed, ((RunFailedException) thrown(code, failed::orThrow)).outcome().orElseThrow());
+                assertSame(
+                        failed,
+                        ((RunFailedException) thrown(code, failed::orThrow))
+                                .outcome()
+                                .orElseThrow());
             }
             thrown(code, other.verify(cluster)::orThrow);
             thrown(code, other.checkHosts(cluster)::orThrow);
@@ -120,7 +125,9 @@ class ErrorCodesTest extends WithSeededHosts {
                     () -> other.takeOver(cluster),
                     () -> other.backup(cluster, Backup.at(folder.resolve("backup"))))) {
                 var e = thrown(code, call);
-                assertEquals(kind, assertInstanceOf(TransportException.class, e.getCause()).kind());
+                assertEquals(
+                        kind,
+                        assertInstanceOf(TransportException.class, e.getCause()).kind());
                 assertTrue(e.getMessage().contains("the transport's reason"), e::getMessage);
             }
         }
@@ -140,7 +147,9 @@ class ErrorCodesTest extends WithSeededHosts {
         for (var text : List.of(
                 json.replaceAll(",\\s+\"(code|retryable)\" : [^,\\s]+", ""),
                 json.replace("invalid-definition", "of-a-later-version"))) {
-            assertEquals(ErrorCode.UNKNOWN, Plan.read(cluster, text).diagnostics().get(0).code());
+            assertEquals(
+                    ErrorCode.UNKNOWN,
+                    Plan.read(cluster, text).diagnostics().get(0).code());
         }
     }
 
@@ -157,7 +166,8 @@ class ErrorCodesTest extends WithSeededHosts {
         var namesake = Definition.parse(Definition.toYaml(cluster).replaceFirst("prod", "test"));
         thrown(ErrorCode.OTHER_CLUSTER, () -> kha.plan(namesake).orThrow());
         var old = sysctl("262144");
-        thrown(ErrorCode.OTHER_DEFINITION, () -> kha.apply(Plan.read(cluster, old.toJson())).orThrow());
+        thrown(ErrorCode.OTHER_DEFINITION, () -> kha.apply(Plan.read(cluster, old.toJson()))
+                .orThrow());
         thrown(ErrorCode.INVALID_FILE, () -> Plan.read(cluster, "{"));
         kha.apply(sysctl("524288")).orThrow();
         thrown(ErrorCode.STALE_PLAN, kha.apply(old)::orThrow);
@@ -190,7 +200,10 @@ class ErrorCodesTest extends WithSeededHosts {
         var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
         var closed = Cancellation.outside(new MaintenanceWindow(now.plusHours(2), now.plusHours(3), ZoneOffset.UTC));
         thrown(ErrorCode.WINDOW_CLOSED, kha.apply(upgrade, event -> {}, closed)::orThrow);
-        var gate = Gate.code("never", node -> { throw new IllegalStateException("not yet"); }).timeout(Duration.ofSeconds(5));
+        var gate = Gate.code("never", node -> {
+                    throw new IllegalStateException("not yet");
+                })
+                .timeout(Duration.ofSeconds(5));
         var gated = planWith(c -> c.kubernetes("1.36.2").maintenance(m -> m.beforeDrain(gate)));
         thrown(ErrorCode.GATE_FAILED, kha.apply(gated)::orThrow);
         fleet.failAt(
@@ -261,7 +274,8 @@ class ErrorCodesTest extends WithSeededHosts {
         for (var module : List.of("kha-core", "kha-ssh", "kha-k8s", "kha-cli")) {
             try (var files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
-                    if (!file.endsWith("ErrorCode.java") && bare.matcher(Files.readString(file)).find()) {
+                    if (!file.endsWith("ErrorCode.java")
+                            && bare.matcher(Files.readString(file)).find()) {
                         without.add(file.getFileName());
                     }
                 }

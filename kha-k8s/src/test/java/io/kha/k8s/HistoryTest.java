@@ -223,7 +223,12 @@ class HistoryTest extends WithSeededHosts {
         var events = new ArrayList<Event>();
         kha = Kha.over(fleet, o -> o.executor(Runnable::run).listener(it -> events.add(it.event())));
         assertEquals(List.of("2 apply", "1 build"), told(kha.history(m3)));
-        assertEquals(List.of("m1", "m2"), events.stream().filter(Event.Warned.class::isInstance).map(Event::host).toList());
+        assertEquals(
+                List.of("m1", "m2"),
+                events.stream()
+                        .filter(Event.Warned.class::isInstance)
+                        .map(Event::host)
+                        .toList());
         assertTrue(events.toString().contains("may know of later applies"), events::toString);
     }
 

@@ -258,7 +258,8 @@ class KeptClusterTest {
         var plan = kha.plan(cluster.with(c -> c.masters(masters.subList(2, 5)).leaving(masters.subList(0, 2))));
         refuses(plan, "etcd has no quorum");
         assertEquals(ErrorCode.ETCD_QUORUM, Diagnostics.code(plan.diagnostics()), plan.diagnostics()::toString);
-        assertEquals(ErrorCode.HOST_UNREACHABLE, Diagnostics.code(kha.plan(cluster).diagnostics()));
+        assertEquals(
+                ErrorCode.HOST_UNREACHABLE, Diagnostics.code(kha.plan(cluster).diagnostics()));
     }
 
     @Test

@@ -270,12 +270,10 @@ class NetworkTrapsTest extends WithSnapshots {
             says("HTTPS_PROXY", diff);
             Built.withoutHistory(fleet);
             assertTrue(kha.adopt(hosts.get(0)).kubeadm().hasApiserverProxy());
-            says(
-                    "the proxy's password would be in",
-                    refusal(() -> {
-                        var unused = proxied.with(
-                                c -> c.system(s -> s.proxy(PROXY.user("kha").password(Secret.of("hunter2")))));
-                    }));
+            says("the proxy's password would be in", refusal(() -> {
+                var unused = proxied.with(
+                        c -> c.system(s -> s.proxy(PROXY.user("kha").password(Secret.of("hunter2")))));
+            }));
         }
         var dropped = kha.plan(direct);
         says("apiserver", dropped.diff());

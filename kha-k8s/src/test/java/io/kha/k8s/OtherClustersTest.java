@@ -122,7 +122,9 @@ class OtherClustersTest {
                 assertEquals(finds ? "" : "test", events.get(0).cluster());
                 assertEquals(1, events.stream().map(RunEvent::run).distinct().count());
                 if (result instanceof KhaException e) {
-                    assertEquals("failed " + e.code(), ended.result() + " " + ended.code().orElseThrow());
+                    assertEquals(
+                            "failed " + e.code(),
+                            ended.result() + " " + ended.code().orElseThrow());
                 }
             }
         }
@@ -170,7 +172,8 @@ class OtherClustersTest {
             assertTrue(missing.contains("the host belongs to"), missing);
             assertEquals(
                     ErrorCode.OTHER_CLUSTER,
-                    assertThrows(KhaException.class, () -> kha.certificates(prod)).code());
+                    assertThrows(KhaException.class, () -> kha.certificates(prod))
+                            .code());
             assertFalse(kha.access(prod).kubeconfig().revealText().isEmpty());
         }
     }
@@ -185,10 +188,11 @@ class OtherClustersTest {
                 try (var client = ClusterClient.through(both, cluster, kha.access(cluster))) {
                     assertEquals(
                             cluster.hosts().stream().map(Host::name).sorted().toList(),
-                            new CoreV1Api(client.api()).listNode().execute().getItems().stream()
-                                    .map(node -> node.getMetadata().getName())
-                                    .sorted()
-                                    .toList());
+                            new CoreV1Api(client.api())
+                                    .listNode().execute().getItems().stream()
+                                            .map(node -> node.getMetadata().getName())
+                                            .sorted()
+                                            .toList());
                 }
             }
         }

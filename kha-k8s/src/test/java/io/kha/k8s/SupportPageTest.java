@@ -238,7 +238,10 @@ class SupportPageTest {
             case "restore in place" -> new Request(notKhas, c -> on(c).restore(c, backup));
             case "restore onto other hosts" ->
                 new Request(notKhas, c -> on(c).restore(c.with(b -> b.masters(HOSTS.get(1))), backup));
-            case "undo a restore" -> new Request(notKhas, c -> { var unused = on(c).undoRestore(c); });
+            case "undo a restore" ->
+                new Request(notKhas, c -> {
+                    var unused = on(c).undoRestore(c);
+                });
             case "recover from the last member" ->
                 new Request(notKhas, c -> on(c).backup(c, backup, HOSTS.get(0).name()));
             case "CAs whose keys stay outside" -> new Request("signs the certificates", c -> on(c).requests(c));
@@ -314,7 +317,9 @@ class SupportPageTest {
     }
 
     private static Request defining(String refusal, Consumer<Cluster.Builder> change) {
-        return new Request(refusal, cluster -> { var unused = cluster.with(change); });
+        return new Request(refusal, cluster -> {
+            var unused = cluster.with(change);
+        });
     }
 
     private Request changing(String refusal, Consumer<Cluster.Builder> change) {

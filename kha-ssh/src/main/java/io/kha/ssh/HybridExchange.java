@@ -51,7 +51,8 @@ final class HybridExchange extends KeyExchangeBase {
             try {
                 return exchange.get();
             } catch (LinkageError e) { // an Error would end sshj's reader, and tell nobody
-                throw new IllegalStateException(name + " needs a newer bcprov-jdk18on: import kha-bom in the program's build", e);
+                throw new IllegalStateException(
+                        name + " needs a newer bcprov-jdk18on: import kha-bom in the program's build", e);
             }
         }
     }

@@ -188,8 +188,13 @@ class CancelledApplyTest extends WithSshd {
     @ValueSource(booleans = {false, true})
     void a_command_runs_to_its_end_before_the_next_run_repeats_it(boolean openSsh) throws Exception {
         if (openSsh) {
-            var client = "ssh -F none -o BatchMode=yes -o IdentityAgent=none -o UserKnownHostsFile=%s -i %s/user -p %s %s"
-                    .formatted(sshd.knownHosts("[127.0.0.1]:PORT {host_ed25519}"), folder, sshd.port, Sshd.ADDRESS);
+            var client =
+                    "ssh -F none -o BatchMode=yes -o IdentityAgent=none -o UserKnownHostsFile=%s -i %s/user -p %s %s"
+                            .formatted(
+                                    sshd.knownHosts("[127.0.0.1]:PORT {host_ed25519}"),
+                                    folder,
+                                    sshd.port,
+                                    Sshd.ADDRESS);
             transport = CommandTransport.ofLine(host -> List.of(client.split(" ")));
         }
         var op = sh(null, WORK);
@@ -240,8 +245,12 @@ class CancelledApplyTest extends WithSshd {
                 long start = System.nanoTime();
                 var outcome = kha.apply(plan, events::add, Cancellation.after(Duration.ofMillis(500)));
                 assertTrue(System.nanoTime() - start < 2.5e9);
-                assertEquals(ErrorCode.DEADLINE_EXCEEDED, outcome.diagnostics().get(0).code());
-                assertTrue(assertInstanceOf(Outcome.Cancelled.class, outcome).remaining().saved());
+                assertEquals(
+                        ErrorCode.DEADLINE_EXCEEDED,
+                        outcome.diagnostics().get(0).code());
+                assertTrue(assertInstanceOf(Outcome.Cancelled.class, outcome)
+                        .remaining()
+                        .saved());
             }
         }
     }

@@ -25,7 +25,6 @@ class HybridExchangeTest extends WithSshd {
         assertTrue(said.startsWith("mlkem768x25519-sha256 needs a newer bcprov-jdk18on"), said);
     }
 
-
     @Tag("slow")
     @Test
     void hosts_are_reached_that_offer_nothing_else() throws Exception {

@@ -96,8 +96,9 @@ public final class BundleFile implements AutoCloseable {
      */
     public static BundleFile open(Path path) {
         if (!Files.isRegularFile(path)) {
-            throw ErrorCode.LOCAL_IO.exception("the bundle " + path + (Files.exists(path) ? " is not a file" : " does not exist")
-                    + ": write it on a machine with Internet, by `kha bundle` or Bundle.write, and copy it here");
+            throw ErrorCode.LOCAL_IO.exception(
+                    "the bundle " + path + (Files.exists(path) ? " is not a file" : " does not exist")
+                            + ": write it on a machine with Internet, by `kha bundle` or Bundle.write, and copy it here");
         }
         try {
             return open(path, zip(path));
@@ -150,8 +151,9 @@ public final class BundleFile implements AutoCloseable {
             var root = Index.tree(bytes);
             int format = root.path("format").asInt();
             if (format > Index.FORMAT) {
-                throw ErrorCode.INVALID_FILE.exception("the bundle " + path + " has the format " + format + ", but this kha reads only "
-                        + Index.FORMAT + ": use the kha that wrote it, or delete it and write it with this one");
+                throw ErrorCode.INVALID_FILE.exception(
+                        "the bundle " + path + " has the format " + format + ", but this kha reads only " + Index.FORMAT
+                                + ": use the kha that wrote it, or delete it and write it with this one");
             }
             if (format != Index.FORMAT) {
                 throw foreign(path);
@@ -179,7 +181,8 @@ public final class BundleFile implements AutoCloseable {
     }
 
     private static KhaException foreign(Path path) {
-        return ErrorCode.INVALID_FILE.exception(path + " is not a bundle: name a file that `kha bundle` or Bundle.write has written");
+        return ErrorCode.INVALID_FILE.exception(
+                path + " is not a bundle: name a file that `kha bundle` or Bundle.write has written");
     }
 
     private static KhaException damaged(Path path, String how) {

@@ -48,8 +48,8 @@ public final class BundleSource implements ReleaseSource {
         try (var bundle = BundleFile.open(file)) {
             var entry = bundle.index()
                     .find(Entry.Kind.MANIFEST, name, "")
-                    .orElseThrow(() ->
-                            ErrorCode.DOWNLOAD_REFUSED.exception("the bundle lacks this URL: name a new file as the bundle, and write it"));
+                    .orElseThrow(() -> ErrorCode.DOWNLOAD_REFUSED.exception(
+                            "the bundle lacks this URL: name a new file as the bundle, and write it"));
             var text = new String(bundle.bytes(entry, LARGEST_MANIFEST), StandardCharsets.UTF_8);
             return Optional.of(new GivenManifest(
                     url.toString(), text, GivenManifest.of(text).trouble()));
@@ -103,7 +103,8 @@ public final class BundleSource implements ReleaseSource {
                 .map(Entry::name)
                 .filter(name -> index.find(Entry.Kind.CHART, name, "").isEmpty())
                 .forEach(name -> problems.add("it lacks the chart " + name));
-        Problems.requireNone(ErrorCode.DOWNLOAD_REFUSED, 
+        Problems.requireNone(
+                ErrorCode.DOWNLOAD_REFUSED,
                 "the bundle " + file
                         + " does not fit the definition; name a new file in downloads.bundle, and write it on a machine with Internet",
                 problems);

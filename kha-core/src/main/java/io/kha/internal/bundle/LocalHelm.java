@@ -40,16 +40,16 @@ record LocalHelm(LocalProgram helm) {
             var listed = helm.run(Lists.concat(List.of("repo", "update"), remote.update()), network.environment());
             if (!Files.exists(access.resolve("cache/" + RepositoryFiles.NAME + "-index.yaml"))) { // Helm 3 ends with 0
                 var why = listed.text().replaceFirst("(?s).*?\\):\\s+(.*?)\\n.*", "$1");
-                throw ErrorCode.DOWNLOAD_REFUSED.exception("cannot read the repository " + chart.repository() + " (" + Shown.plain(why)
-                        + "): check its address, and the chart's login and ca");
+                throw ErrorCode.DOWNLOAD_REFUSED.exception("cannot read the repository " + chart.repository() + " ("
+                        + Shown.plain(why) + "): check its address, and the chart's login and ca");
             }
         }
         var said = helm.run(arguments, network.environment());
         try (var files = Files.list(folder)) {
             return files.filter(file -> said.ok())
                     .findFirst()
-                    .orElseThrow(
-                            () -> ErrorCode.DOWNLOAD_REFUSED.exception("cannot download the chart " + Entry.name(chart) + " (" + said.text()
+                    .orElseThrow(() -> ErrorCode.DOWNLOAD_REFUSED.exception(
+                            "cannot download the chart " + Entry.name(chart) + " (" + said.text()
                                     + "): check its name, version and login, and whether this machine needs a proxy"));
         }
     }

@@ -80,8 +80,8 @@ public final class Probing {
                 .filter(its -> !its.equals(machine))
                 .findFirst();
         if (other.isPresent()) {
-            throw ErrorCode.INVALID_FILE.exception(file.id() + " has a program for " + other.get() + ", not for " + machine
-                    + ": check that the mirror has the original file");
+            throw ErrorCode.INVALID_FILE.exception(file.id() + " has a program for " + other.get() + ", not for "
+                    + machine + ": check that the mirror has the original file");
         }
     }
 

@@ -20,8 +20,8 @@ public final class Confinement extends Copyable<Confinement> {
     private static final Set<String> HARMLESS = Set.of("ssh.port", "downloads.versions");
 
     /** Not the files of a login: they name further files, and turn on the keys of the home folder. */
-    public static final Pattern ALLOWABLE = Pattern.compile(
-            "ssh\\.(user|jump|address)|downloads\\.(mirror|sites|user|password|proxy|digests|bundle)");
+    public static final Pattern ALLOWABLE =
+            Pattern.compile("ssh\\.(user|jump|address)|downloads\\.(mirror|sites|user|password|proxy|digests|bundle)");
 
     public Optional<AllowedFolder> folder = Optional.empty();
     public Optional<Function<String, @Nullable String>> variables = Optional.empty();

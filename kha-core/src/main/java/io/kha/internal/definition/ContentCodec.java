@@ -115,9 +115,11 @@ record ContentCodec<T>(
     /** A file is remembered by its absolute path, because the written definition may go to any folder. */
     private T remembered(T content, Value setting, String kind, Value source, ReadContext context) {
         var name = kind.equals("file")
-                ? Scalars.PATH.read(source, "", context).map(file -> file.toAbsolutePath().toString())
+                ? Scalars.PATH.read(source, "", context).map(file -> file.toAbsolutePath()
+                        .toString())
                 : Scalars.FLAG.read(source, "", context);
-        name.ifPresent(it -> context.sources.origins().add(new Sources.Origin(setting.where(), content, Map.of(kind, it))));
+        name.ifPresent(
+                it -> context.sources.origins().add(new Sources.Origin(setting.where(), content, Map.of(kind, it))));
         return content;
     }
 

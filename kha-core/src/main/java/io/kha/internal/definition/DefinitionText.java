@@ -103,7 +103,8 @@ public final class DefinitionText {
 
     /** Returns the problems of the text and those that the model's checks found, with their lines, in the order of the text. */
     public List<Located> problems(Draft draft) {
-        var model = context.isStopped() ? List.<Problem>of() : Validation.ofDocument(draft, Instant.now(), context.wording);
+        var model =
+                context.isStopped() ? List.<Problem>of() : Validation.ofDocument(draft, Instant.now(), context.wording);
         if (context.all(model).stream().noneMatch(it -> it.problem().severity() == Problem.Severity.ERROR)) {
             context.checkAddresses(draft);
         }
@@ -127,8 +128,9 @@ public final class DefinitionText {
 
     private static String withoutKeys(String text) {
         if (SecretRule.hasPrivateKey(text)) {
-            throw ErrorCode.UNSUPPORTED.exception("a flag or field of the cluster has a private key, which cannot be written into a"
-                    + " definition: give the program a file with the key");
+            throw ErrorCode.UNSUPPORTED.exception(
+                    "a flag or field of the cluster has a private key, which cannot be written into a"
+                            + " definition: give the program a file with the key");
         }
         return text;
     }

@@ -41,7 +41,8 @@ final class Layers {
         }
         var garbled = GivenText.trouble(given.bytes());
         if (garbled.isPresent()) {
-            throw ErrorCode.INVALID_DEFINITION.exception(file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
+            throw ErrorCode.INVALID_DEFINITION.exception(
+                    file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
         }
         if (!begun.add(real)) {
             throw ErrorCode.INVALID_DEFINITION.exception(file + " would extend itself");

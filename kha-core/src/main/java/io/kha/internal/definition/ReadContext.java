@@ -65,7 +65,11 @@ final class ReadContext {
      * @param secrets the caller's secrets by name; empty if the caller has none
      * @param confinement null for a trusted definition
      */
-    ReadContext(Optional<Function<String, Secret>> secrets, Wording wording, Purpose purpose, @Nullable Confinement confinement) {
+    ReadContext(
+            Optional<Function<String, Secret>> secrets,
+            Wording wording,
+            Purpose purpose,
+            @Nullable Confinement confinement) {
         this.confinement = confinement;
         this.sources = new Sources(new HashMap<>(), new HashMap<>(), new ArrayList<>(), confinement != null);
         this.wording = wording;
@@ -129,7 +133,8 @@ final class ReadContext {
         }
         var path = file.toAbsolutePath().normalize();
         var folder = confinement.folder;
-        var meant = Stream.concat(Stream.of(path), Stream.of(Architecture.values()).map(each -> each.in(path)));
+        var meant =
+                Stream.concat(Stream.of(path), Stream.of(Architecture.values()).map(each -> each.in(path)));
         if (folder.isEmpty()) {
             refuse(value, "this definition may not use files of the machine that runs kha", OTHER_SOURCE);
         } else if (meant.distinct().allMatch(folder.get()::contains)) {

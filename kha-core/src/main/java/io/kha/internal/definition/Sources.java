@@ -26,7 +26,8 @@ public record Sources(Map<String, String> names, Map<String, String> paths, List
     /** The reference by which a setting got its content. */
     public record Origin(String where, Object content, Map<String, String> reference) {
         boolean gave(Object secret) {
-            return content.equals(secret) || (content instanceof Secret key && PemText.of(key).equals(secret));
+            return content.equals(secret)
+                    || (content instanceof Secret key && PemText.of(key).equals(secret));
         }
     }
 

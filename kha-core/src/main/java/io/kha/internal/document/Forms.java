@@ -56,7 +56,10 @@ import org.jspecify.annotations.Nullable;
 public final class Forms {
     /** Every record also has its components as keys, by which Jackson reads it back. */
     private static final List<Form<?>> ALL = List.of(
-            new Form<>(Event.class).key("type", Forms::kind).keys("host", "step").key("text", Event::toString),
+            new Form<>(Event.class)
+                    .key("type", Forms::kind)
+                    .keys("host", "step")
+                    .key("text", Event::toString),
             new Form<>(Event.Warned.class).keys("what"),
             new Form<>(Event.CallStarted.class).keys("call"),
             new Form<>(Event.CallEnded.class).keys("call", "took", "result", "code"),

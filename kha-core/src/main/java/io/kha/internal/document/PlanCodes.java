@@ -38,11 +38,12 @@ public record PlanCodes(Map<Problem, ErrorCode> problems, List<Diagnostic> end) 
     }
 
     public Diagnostic diagnostic(Problem problem) {
-        var code = switch (problem.where()) {
-            case Outcome.Cancelled.POSTPONED -> ErrorCode.POSTPONED;
-            case Outcome.Cancelled.WINDOW -> ErrorCode.WINDOW_CLOSED;
-            default -> problems.getOrDefault(problem, ErrorCode.UNKNOWN);
-        };
+        var code =
+                switch (problem.where()) {
+                    case Outcome.Cancelled.POSTPONED -> ErrorCode.POSTPONED;
+                    case Outcome.Cancelled.WINDOW -> ErrorCode.WINDOW_CLOSED;
+                    default -> problems.getOrDefault(problem, ErrorCode.UNKNOWN);
+                };
         return Diagnostic.of(code, problem);
     }
 }

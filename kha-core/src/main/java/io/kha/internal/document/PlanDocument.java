@@ -209,7 +209,8 @@ public record PlanDocument(
             var tree = JSON.readTree(text);
             var format = tree.path("format");
             if (!format.isInt()) {
-                throw ErrorCode.INVALID_FILE.exception("the text is not a saved plan: \"format\" is missing; save a plan with " + save);
+                throw ErrorCode.INVALID_FILE.exception(
+                        "the text is not a saved plan: \"format\" is missing; save a plan with " + save);
             }
             if (format.asInt() < 1 || format.asInt() > FORMAT) {
                 throw ErrorCode.INVALID_FILE.exception("the plan has format " + format.asInt()
@@ -218,8 +219,8 @@ public record PlanDocument(
             whole(tree, "", remedy);
             for (var field : lacking(format.asInt()).properties()) {
                 if (((ObjectNode) tree).replace(field.getKey(), field.getValue()) != null) {
-                    throw ErrorCode.INVALID_FILE.exception("the plan cannot be read: format " + format + " does not have the field \""
-                            + field.getKey() + "\"" + remedy);
+                    throw ErrorCode.INVALID_FILE.exception("the plan cannot be read: format " + format
+                            + " does not have the field \"" + field.getKey() + "\"" + remedy);
                 }
             }
             if (!tree.has("addresses")) {
@@ -271,8 +272,8 @@ public record PlanDocument(
         var places = new HashSet<List<String>>();
         for (var step : steps) {
             if (!places.add(List.of(step.id(), step.host()))) {
-                throw ErrorCode.INVALID_FILE.exception("the plan cannot be read: the step " + Shown.quoted(step.id()) + " on "
-                        + Shown.quoted(step.host()) + " appears twice" + remedy);
+                throw ErrorCode.INVALID_FILE.exception("the plan cannot be read: the step " + Shown.quoted(step.id())
+                        + " on " + Shown.quoted(step.host()) + " appears twice" + remedy);
             }
         }
     }

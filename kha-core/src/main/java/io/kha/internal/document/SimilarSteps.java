@@ -101,8 +101,8 @@ final class SimilarSteps {
     }
 
     private static KhaException damaged(PlannedStep step, String remedy) {
-        return ErrorCode.INVALID_FILE.exception("the plan cannot be read: the diff of " + Shown.quoted(step.id()) + " on "
-                + Shown.quoted(step.host()) + " refers to lines that the plan does not have" + remedy);
+        return ErrorCode.INVALID_FILE.exception("the plan cannot be read: the diff of " + Shown.quoted(step.id())
+                + " on " + Shown.quoted(step.host()) + " refers to lines that the plan does not have" + remedy);
     }
 
     private static PlannedStep with(PlannedStep step, List<String> diff) {

@@ -56,8 +56,9 @@ final class ChecksumFile {
                     + ": check the address, and whether a proxy or a login page answers in its place");
         }
         if (found.size() != 1) {
-            throw ErrorCode.INVALID_FILE.exception(where + " has " + (found.isEmpty() ? "no checksum" : "different checksums") + " for "
-                    + Shown.plain(name) + ": check that this release has the file, or pin its digest");
+            throw ErrorCode.INVALID_FILE.exception(
+                    where + " has " + (found.isEmpty() ? "no checksum" : "different checksums") + " for "
+                            + Shown.plain(name) + ": check that this release has the file, or pin its digest");
         }
         return found.first();
     }

@@ -124,7 +124,8 @@ public final class ImageCache {
                 message.append(failures[i].getMessage());
             }
             if (!again || round == Network.ATTEMPTS) {
-                throw new KhaException(again ? ErrorCode.DOWNLOAD_FAILED : ErrorCode.DOWNLOAD_REFUSED, message.toString());
+                throw new KhaException(
+                        again ? ErrorCode.DOWNLOAD_FAILED : ErrorCode.DOWNLOAD_REFUSED, message.toString());
             }
             Stop.pause(network.pauseAfter(round), watcher);
         }

@@ -37,8 +37,9 @@ public final class Tar {
             file.reset();
             for (var other : OTHERS.entrySet()) {
                 if (head.startsWith(other.getKey())) {
-                    throw ErrorCode.INVALID_FILE.exception(path + " has a compression that kha cannot read: unpack the file with `"
-                            + other.getValue() + " " + path + "`, and use the unpacked file");
+                    throw ErrorCode.INVALID_FILE.exception(
+                            path + " has a compression that kha cannot read: unpack the file with `" + other.getValue()
+                                    + " " + path + "`, and use the unpacked file");
                 }
             }
             return head.startsWith("1f8b") ? new GZIPInputStream(file, BUFFER) : file;

@@ -154,7 +154,9 @@ public final class Transfers {
         Stop.check(watcher);
         if (!e.isPassing() || attempt == Network.ATTEMPTS) {
             var message = "cannot download " + Addresses.shown(address) + ": " + e.getMessage();
-            throw e.isPassing() ? new DownloadFailedException(message, e) : ErrorCode.DOWNLOAD_REFUSED.exception(message, e);
+            throw e.isPassing()
+                    ? new DownloadFailedException(message, e)
+                    : ErrorCode.DOWNLOAD_REFUSED.exception(message, e);
         }
         LOG.debug("attempt {} at {}: {}", attempt, Addresses.shown(address), e.getMessage());
         var pause = network.pauseAfter(attempt);

@@ -51,7 +51,8 @@ final class Unpacking {
             }
         }
         if (entries == 0) {
-            throw ErrorCode.INVALID_FILE.exception(archive + " is empty, or is not a tar archive: check that it is the right file");
+            throw ErrorCode.INVALID_FILE.exception(
+                    archive + " is empty, or is not a tar archive: check that it is the right file");
         }
         for (var link : links.entrySet()) {
             var file = link.getValue();

@@ -69,8 +69,11 @@ public final class DrillRun {
         }
         var report = target.verify();
         if (!report.healthy()) {
-            throw new KhaException(report.diagnostics(), target.cluster().name() + " is not healthy, so nothing was stopped:"
-                    + errors(report).map(finding -> "\n  - " + finding).collect(Collectors.joining()), null);
+            throw new KhaException(
+                    report.diagnostics(),
+                    target.cluster().name() + " is not healthy, so nothing was stopped:"
+                            + errors(report).map(finding -> "\n  - " + finding).collect(Collectors.joining()),
+                    null);
         }
         return report;
     }
@@ -205,8 +208,8 @@ public final class DrillRun {
         var host = drill.cluster().hosts().stream()
                 .filter(each -> each.name().equals(from))
                 .findFirst()
-                .orElseThrow(
-                        () -> ErrorCode.CONTROL_PLANE_PROBLEM.exception("the leader of " + what.component() + " runs on " + Shown.quoted(from)
+                .orElseThrow(() -> ErrorCode.CONTROL_PLANE_PROBLEM.exception(
+                        "the leader of " + what.component() + " runs on " + Shown.quoted(from)
                                 + ", which is no host of the cluster's definition, so nothing was stopped"));
         listener.accept(part + ": stopping " + (what.name().isEmpty() ? "the host" : what.name() + " on") + " " + from);
         switches.stop(host, what);

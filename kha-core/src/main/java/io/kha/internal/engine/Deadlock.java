@@ -157,7 +157,9 @@ final class Deadlock {
             if (placement.where() instanceof Anchored step
                     && placement.after().isEmpty()
                     && !placement.rolling()
-                    && circle.stream().anyMatch(it -> List.of(it.node().place(), it.on().place()).contains(id))) {
+                    && circle.stream()
+                            .anyMatch(it ->
+                                    List.of(it.node().place(), it.on().place()).contains(id))) {
                 return "place " + id + " only on hosts of " + step.anchor()
                         + ", or outside of the steps that change one host at a time";
             }

@@ -29,17 +29,24 @@ final class DefaultBound {
             return node.bound(fleet, unknown);
         }
         if (!later && !fleet.plansControlPlane()) {
-            return ErrorCodes.refused(fleet, ErrorCode.INVALID_RECIPE,
+            return ErrorCodes.refused(
+                    fleet,
+                    ErrorCode.INVALID_RECIPE,
                     node.step().id(),
                     "the step needs the Kubernetes API before the cluster has one",
                     "place it later, such as after " + StepId.NODES_READY.id() + ", or override Step.bound");
         }
         // The objects may stay as they are, or be gone, as after a restore.
-        var now = api && fleet.answers(Fleet.API) ? decided(node, fleet.assuming(fleet.advisory().seen(Fleet.API)::get)) : Optional.<Decision>empty();
+        var now = api && fleet.answers(Fleet.API)
+                ? decided(node, fleet.assuming(fleet.advisory().seen(Fleet.API)::get))
+                : Optional.<Decision>empty();
         return now.filter(it -> !(it instanceof Decision.Satisfied))
-                .or(() -> decided(node, fleet.assuming(DefaultBound::nothing)).filter(Decision.Change.class::isInstance))
+                .or(() ->
+                        decided(node, fleet.assuming(DefaultBound::nothing)).filter(Decision.Change.class::isInstance))
                 .or(() -> now)
-                .orElseGet(() -> ErrorCodes.refused(fleet, ErrorCode.INVALID_RECIPE,
+                .orElseGet(() -> ErrorCodes.refused(
+                        fleet,
+                        ErrorCode.INVALID_RECIPE,
                         node.step().id(),
                         "the step cannot be planned: " + ReadName.of(unknown.read()) + " of " + unknown.host()
                                 + " is only known after earlier steps have run",

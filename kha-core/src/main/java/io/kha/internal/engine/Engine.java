@@ -138,7 +138,8 @@ public final class Engine implements AutoCloseable {
             if (stale.isPresent()) {
                 var failure = stale.get().failure();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));
-                return new Outcome.Failed(failure, 0, PlanCodes.ended(given, stale.get().diagnostics()));
+                return new Outcome.Failed(
+                        failure, 0, PlanCodes.ended(given, stale.get().diagnostics()));
             }
         }
         if (plan.isEmpty() && !plan.postponed().isEmpty()) {

@@ -136,7 +136,8 @@ final class Facts {
 
     /** The {@link #silence} as an exception. */
     KhaException trouble(Host host) {
-        return Objects.requireNonNullElseGet(of(host).trouble, () -> ErrorCode.INVALID_RECIPE.exception("not asked yet"));
+        return Objects.requireNonNullElseGet(
+                of(host).trouble, () -> ErrorCode.INVALID_RECIPE.exception("not asked yet"));
     }
 
     /** Notes a problem's code, unless it has one. */

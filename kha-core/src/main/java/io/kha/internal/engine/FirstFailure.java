@@ -47,7 +47,9 @@ final class FirstFailure {
         return first == null || cause.isEmpty()
                 ? first
                 : first.worded(
-                        ErrorCode.CONTROL_PLANE_PROBLEM, first.failure().said() + "\n" + clean(cause), Remedies.of(cause));
+                        ErrorCode.CONTROL_PLANE_PROBLEM,
+                        first.failure().said() + "\n" + clean(cause),
+                        Remedies.of(cause));
     }
 
     @Nullable

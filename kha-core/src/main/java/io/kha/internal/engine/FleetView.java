@@ -97,7 +97,9 @@ final class FleetView implements PlannedFleet, FleetCache {
 
     @Override
     public Optional<TransportException> trouble(Host host) {
-        return facts.trouble(host) instanceof TransportException it && !answers(host) ? Optional.of(it) : Optional.empty();
+        return facts.trouble(host) instanceof TransportException it && !answers(host)
+                ? Optional.of(it)
+                : Optional.empty();
     }
 
     FleetView postponing(Predicate<String> steps) {
@@ -120,7 +122,8 @@ final class FleetView implements PlannedFleet, FleetCache {
     /** Whether an earlier planned step gives a master an administrator's kubeconfig. */
     boolean plansControlPlane() {
         var over = overlay;
-        return over != null && cluster.masters().stream().anyMatch(m -> over.get(m, Survey.ADMIN) == Op.Unsettled.UNSETTLED);
+        return over != null
+                && cluster.masters().stream().anyMatch(m -> over.get(m, Survey.ADMIN) == Op.Unsettled.UNSETTLED);
     }
 
     /** Records in these digests what the next decisions are based on. */

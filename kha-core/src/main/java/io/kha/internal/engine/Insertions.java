@@ -13,9 +13,11 @@ import java.util.stream.IntStream;
 record Insertions(Graph graph, List<Placement> all, List<String> ids) {
 
     static void order(Graph graph, List<Placement> all) {
-        var insertions = new Insertions(graph, all, all.stream().map(it -> it.step().id()).toList());
+        var insertions = new Insertions(
+                graph, all, all.stream().map(it -> it.step().id()).toList());
         for (int place = 0; place < all.size(); place++) {
-            if (all.get(place).where() instanceof Anchored step && !insertions.at(place).isEmpty()) {
+            if (all.get(place).where() instanceof Anchored step
+                    && !insertions.at(place).isEmpty()) {
                 insertions.order(place, step);
             }
         }
@@ -60,7 +62,8 @@ record Insertions(Graph graph, List<Placement> all, List<String> ids) {
     private void orderOtherHosts(int place, Anchored step) {
         for (var node : at(place)) {
             if (graph.at(step.anchor(), node.host()) == null) {
-                graph.at(step.anchor()).forEach(step.before() ? it -> graph.hold(it, node) : it -> graph.hold(node, it));
+                graph.at(step.anchor())
+                        .forEach(step.before() ? it -> graph.hold(it, node) : it -> graph.hold(node, it));
             }
         }
     }

@@ -44,7 +44,8 @@ final class Leases {
      * @param more further hosts to lock if they answer
      * @return the reason if another run holds a lock, or if the plan does not belong to the recipe; then no host is locked
      */
-    static Optional<Refusal> take(Plan plan, Graph graph, List<Host> more, Connections connections, Facts facts, Consumer<Event> listener)
+    static Optional<Refusal> take(
+            Plan plan, Graph graph, List<Host> more, Connections connections, Facts facts, Consumer<Event> listener)
             throws InterruptedException {
         var missing = MissingSteps.refusal(plan, step -> graph.has(step.id()));
         if (missing.isPresent()) {
@@ -65,7 +66,8 @@ final class Leases {
     }
 
     /** Locks those of some hosts that answer. */
-    static Optional<Refusal> take(Collection<Host> hosts, Cluster cluster, Connections connections, Facts facts, Consumer<Event> listener)
+    static Optional<Refusal> take(
+            Collection<Host> hosts, Cluster cluster, Connections connections, Facts facts, Consumer<Event> listener)
             throws InterruptedException {
         var failures = new ArrayList<Refusal>();
         var locking = new Locking(cluster, connections, facts, listener, failures);

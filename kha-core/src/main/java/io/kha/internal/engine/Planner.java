@@ -116,10 +116,12 @@ final class Planner {
         var named = new LossSurvey(job, graph, facts, survey, view(null))
                 .of(
                         steps,
-                        (node, u) -> add(u.code(), Problem.error(
-                                where(node),
-                                "kha cannot tell what the step destroys: " + u.getMessage(),
-                                Remedies.of(u) + ", then plan again")));
+                        (node, u) -> add(
+                                u.code(),
+                                Problem.error(
+                                        where(node),
+                                        "kha cannot tell what the step destroys: " + u.getMessage(),
+                                        Remedies.of(u) + ", then plan again")));
         steps.clear();
         for (var step : named) {
             var more = unexplained(step);
@@ -231,10 +233,14 @@ final class Planner {
             if (u.why() == UnknownRead.Why.UNASKED) {
                 ask(node, u);
             } else if (u.why() == UnknownRead.Why.TOO_LARGE) { // what nobody has read whole is not written either
-                add(u.code(), unfit.about(
-                        u.host(),
-                        Problem.error(
-                                where(node), String.valueOf(u.getMessage()), Remedies.of(u) + ", then plan again")));
+                add(
+                        u.code(),
+                        unfit.about(
+                                u.host(),
+                                Problem.error(
+                                        where(node),
+                                        String.valueOf(u.getMessage()),
+                                        Remedies.of(u) + ", then plan again")));
             } else {
                 bound(node, fleet, u, overlay);
             }
@@ -252,7 +258,8 @@ final class Planner {
                 unanswered.add(unknown);
                 return;
             }
-            if (most instanceof Decision.Refused r && r.where().equals(node.step().id())) { // as by default
+            if (most instanceof Decision.Refused r
+                    && r.where().equals(node.step().id())) { // as by default
                 facts.coded(unknown.code(), Problem.error(r.where(), r.what(), r.remedy()));
             }
             plan(node, most, true, overlay);
@@ -262,12 +269,14 @@ final class Planner {
             } else if (u.why() == UnknownRead.Why.UNANSWERED) {
                 unanswered.add(u);
             } else {
-                add(u.code(), Problem.error(
-                        where(node),
-                        "the step cannot be planned: " + u.getMessage(),
-                        u.why() == UnknownRead.Why.UNSETTLED
-                                ? "change the step's bound method: it must not need answers that are only known after an apply"
-                                : Remedies.of(u) + ", then plan again"));
+                add(
+                        u.code(),
+                        Problem.error(
+                                where(node),
+                                "the step cannot be planned: " + u.getMessage(),
+                                u.why() == UnknownRead.Why.UNSETTLED
+                                        ? "change the step's bound method: it must not need answers that are only known after an apply"
+                                        : Remedies.of(u) + ", then plan again"));
             }
         }
     }
@@ -288,10 +297,12 @@ final class Planner {
         return gates.isEmpty() || hosts.anyMatch(h -> facts.silence(h) == null)
                 ? Optional.empty()
                 : Optional.of(Problem.error(
-                        where(node),
-                        gates.get(0) + " must run before the next host is changed, but its host does not answer",
-                        Remedies.reach(gates.get(0).host()) + ", then plan again"))
-                        .map(it -> facts.coded(facts.trouble(gates.get(0).host()).code(), it));
+                                where(node),
+                                gates.get(0)
+                                        + " must run before the next host is changed, but its host does not answer",
+                                Remedies.reach(gates.get(0).host()) + ", then plan again"))
+                        .map(it ->
+                                facts.coded(facts.trouble(gates.get(0).host()).code(), it));
     }
 
     private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay) {
@@ -303,7 +314,9 @@ final class Planner {
             return;
         }
         if (decision instanceof Decision.Refused r) {
-            add(ErrorCodes.ofStep(node.step().id()), unfit.refusal(node, Problem.error(r.where(), r.what(), r.remedy())));
+            add(
+                    ErrorCodes.ofStep(node.step().id()),
+                    unfit.refusal(node, Problem.error(r.where(), r.what(), r.remedy())));
         } else if (decision instanceof Decision.Change c) {
             PlacementCheck.in(node, c.ops()).ifPresent(problems::add);
             ungated(node).ifPresent(problems::add);

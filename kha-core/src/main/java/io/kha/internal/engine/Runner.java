@@ -96,7 +96,8 @@ final class Runner {
     }
 
     private void steps(Recorder recorder) throws InterruptedException {
-        Leases.take(plan, graph, recorder.keepers(), connections, facts, listener).ifPresent(failure::of);
+        Leases.take(plan, graph, recorder.keepers(), connections, facts, listener)
+                .ifPresent(failure::of);
         if (failure.none()) {
             survey.read(graph);
             apiWasDown = facts.isOutOfReach(Fleet.API);

@@ -87,7 +87,10 @@ final class SavedPlanCheck {
                         .map(why -> Refusal.of(ErrorCode.STALE_PLAN, step.host(), step.id(), why, REMEDY)))
                 .findFirst()
                 .or(() -> LossBounds.refusal(saved, now.steps()))
-                .map(why -> why.worded(why.code(), otherBuild(saved) + why.failure().said(), why.failure().remedy()));
+                .map(why -> why.worded(
+                        why.code(),
+                        otherBuild(saved) + why.failure().said(),
+                        why.failure().remedy()));
     }
 
     /** A plan lacks its definition, but one with steps has that definition's edits since the last apply. */

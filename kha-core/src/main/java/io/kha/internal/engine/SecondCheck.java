@@ -54,7 +54,8 @@ final class SecondCheck {
                         continue;
                     }
                     if (!Harmless.isOwn(node.step()) && batch.reads.addAll(facts.asked(host))) {
-                        // A user's step may go by a read that it has not announced, whose answer is from before the change.
+                        // A user's step may go by a read that it has not announced, whose answer is from before the
+                        // change.
                         survey.submit(host, batch.reads, () -> prove(host, batch, passed));
                         return;
                     }

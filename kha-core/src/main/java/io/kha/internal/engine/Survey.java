@@ -157,7 +157,9 @@ final class Survey {
             facts.silent(
                     host,
                     silent.map(master -> facts.trouble(master).code()).orElse(ErrorCode.NOT_BUILT),
-                    silent.isEmpty() ? "no master has a control plane yet" : "no master that answers has a control plane");
+                    silent.isEmpty()
+                            ? "no master has a control plane yet"
+                            : "no master that answers has a control plane");
             then.run();
             return;
         }

@@ -30,7 +30,6 @@ final class Tasks {
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int POLL_MILLIS = 50;
 
-
     /** The result of a piece of work, handled on the deciding thread. */
     interface Completion extends Runnable {}
 

@@ -73,7 +73,9 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         for (var host : wanted.keySet()) {
             var silence = facts.silence(host);
             if (silence != null) {
-                findings.add(host.name(), silent(host, silence).coded(facts.trouble(host).code()));
+                findings.add(
+                        host.name(),
+                        silent(host, silence).coded(facts.trouble(host).code()));
             }
         }
         status.readFurther(survey, fleet);

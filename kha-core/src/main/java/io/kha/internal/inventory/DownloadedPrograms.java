@@ -131,7 +131,8 @@ public final class DownloadedPrograms {
             }
         }
         if (!lacking.isEmpty()) {
-            throw ErrorCode.INVALID_FILE.exception("the archive " + file.id() + " has no program " + String.join(", ", lacking)
+            throw ErrorCode.INVALID_FILE.exception("the archive " + file.id() + " has no program "
+                    + String.join(", ", lacking)
                     + ": check that the mirror has the original file, or set another version of " + file.artifact());
         }
     }

@@ -65,7 +65,8 @@ public final class Elf {
     /** Fails if Linux cannot start the file. */
     void requireProgram() {
         if (!isProgram()) {
-            throw ErrorCode.INVALID_FILE.exception(program + " is not a Linux program: give the folder or archive of a Linux release");
+            throw ErrorCode.INVALID_FILE.exception(
+                    program + " is not a Linux program: give the folder or archive of a Linux release");
         }
     }
 }

@@ -53,8 +53,9 @@ public final class InventoryReader implements AutoCloseable {
     public Inventory read(Cluster cluster) {
         cache.requireOpen();
         if (Draft.of(cluster).forRenewal()) {
-            throw ErrorCode.INVALID_CALL.exception("the definition was read for a renewal, and may lack files that this call needs:"
-                    + " read it with DefinitionFiles.read()");
+            throw ErrorCode.INVALID_CALL.exception(
+                    "the definition was read for a renewal, and may lack files that this call needs:"
+                            + " read it with DefinitionFiles.read()");
         }
         try {
             var all = programs(cluster);
@@ -218,8 +219,8 @@ public final class InventoryReader implements AutoCloseable {
                     }
                 }
                 if (all.size() == found) {
-                    throw ErrorCode.INVALID_FILE.exception("the folder " + path + " contains no image archive: create one with"
-                            + " `docker save -o NAME.tar NAME:TAG`");
+                    throw ErrorCode.INVALID_FILE.exception("the folder " + path
+                            + " contains no image archive: create one with" + " `docker save -o NAME.tar NAME:TAG`");
                 }
             } else {
                 all.add(path);

@@ -18,7 +18,8 @@ public final class CheckIds extends AbstractList<String> implements RandomAccess
     private final List<Symptom> symptoms;
 
     /** Creates a list of ids with a line about leaders. */
-    public CheckIds(List<String> ids, RootCauses causes, String leaders, Optional<Verdict> verdict, List<Symptom> symptoms) {
+    public CheckIds(
+            List<String> ids, RootCauses causes, String leaders, Optional<Verdict> verdict, List<Symptom> symptoms) {
         this.symptoms = List.copyOf(symptoms);
         this.ids = List.copyOf(ids);
         this.leaders = leaders;

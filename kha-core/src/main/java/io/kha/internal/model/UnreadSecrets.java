@@ -31,8 +31,9 @@ public final class UnreadSecrets {
         var passwords = Stream.concat(
                 logins.map(login -> login.password()), cluster.downloads().flatMap(it -> it.password()).stream());
         if (charts.stream().anyMatch(UnreadSecrets::in) || passwords.anyMatch(Secret.of(TEXT)::equals)) {
-            throw ErrorCode.INVALID_CALL.exception("the definition was read for inspection, and lacks secrets that a plan needs:"
-                    + " provide them, and read it again");
+            throw ErrorCode.INVALID_CALL.exception(
+                    "the definition was read for inspection, and lacks secrets that a plan needs:"
+                            + " provide them, and read it again");
         }
     }
 }

@@ -74,8 +74,11 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                                 DefinedFiles.NOTE,
                                 HostHardened.NOTE));
         if (!first.seen(master()).get(Credentials.ADMIN).isFile()) {
-            throw refusal(List.of(Diagnostics.error(ErrorCode.NOT_BUILT, 
-                    master().name(), "the host has no " + Credentials.ADMIN.path(), "name a master of the cluster")));
+            throw refusal(List.of(Diagnostics.error(
+                    ErrorCode.NOT_BUILT,
+                    master().name(),
+                    "the host has no " + Credentials.ADMIN.path(),
+                    "name a master of the cluster")));
         }
         var found = FoundCluster.of(first.seen(Fleet.API));
         require(Diagnostics.all(ErrorCode.UNSUPPORTED, Obstacles.of(found)));

@@ -76,7 +76,8 @@ record BackupFile(BackupContents contents, long bytes) {
             throw ErrorCode.LOCAL_IO.exception(backup.file() + " is not a file: give the path of a backup");
         }
         if (backup.input().isEmpty() && !Files.isReadable(backup.file())) {
-            throw ErrorCode.LOCAL_IO.exception(backup.file() + " may not be read by this user: run kha as the file's owner");
+            throw ErrorCode.LOCAL_IO.exception(
+                    backup.file() + " may not be read by this user: run kha as the file's owner");
         }
     }
 

@@ -133,7 +133,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     /** The same into a file that exists, without checking it. */
     void copy(Host master, SnapshotName name, Path part) throws IOException, InterruptedException {
         var folder = new SnapshotFolder(name.path());
-        var asked = engine.read(cluster, List.of(master), any -> List.of(folder.about(), History.FILE, Ownership.CLAIM));
+        var asked =
+                engine.read(cluster, List.of(master), any -> List.of(folder.about(), History.FILE, Ownership.CLAIM));
         if (Ownership.hasOtherName(master, asked)) { // a restore's plan would refuse only after the keys were copied
             throw new KhaException(
                     ErrorCode.OTHER_CLUSTER,

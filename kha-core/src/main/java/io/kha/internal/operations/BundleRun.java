@@ -38,8 +38,8 @@ public final class BundleRun {
     public static Probing.Probed probe(Cluster cluster, Wishes wishes) throws InterruptedException {
         requireTrusted(cluster);
         if (!Artifacts.existFor(cluster.kubernetes())) {
-            throw ErrorCode.UNSUPPORTED.exception("kha tries downloads only for Kubernetes 1.24 and later: for " + cluster.kubernetes()
-                    + ", a plan checks the programs that the definition names");
+            throw ErrorCode.UNSUPPORTED.exception("kha tries downloads only for Kubernetes 1.24 and later: for "
+                    + cluster.kubernetes() + ", a plan checks the programs that the definition names");
         }
         wishes.require("nothing was tried");
         var watcher = new DownloadEvents(wishes.listener(), Cancellation.create(), cluster.wording());
@@ -61,8 +61,8 @@ public final class BundleRun {
     public static Index write(Cluster given, Path file, Wishes wishes) throws InterruptedException {
         requireTrusted(given);
         if (!Artifacts.existFor(given.kubernetes())) {
-            throw ErrorCode.UNSUPPORTED.exception("kha writes bundles only for Kubernetes 1.24 and later: for " + given.kubernetes()
-                    + ", give the definition a folder of programs and archives of images");
+            throw ErrorCode.UNSUPPORTED.exception("kha writes bundles only for Kubernetes 1.24 and later: for "
+                    + given.kubernetes() + ", give the definition a folder of programs and archives of images");
         }
         wishes.require("no bundle was written");
         var cluster = given.with(c -> c.downloads(same -> same)); // as the bundle's setting will

@@ -64,8 +64,12 @@ public record Credentials(Engine engine, Cluster cluster) {
                     }
                 }));
         if (!status.unknown().isEmpty()) {
-            throw ErrorCodes.lacking(fleet, cluster.hosts(), ErrorCode.UNREADABLE_STATE, "the list of certificates would have gaps: " + String.join("; ", status.unknown())
-                    + ". " + Remedy.STATUS_CERTIFICATES.in(cluster) + " lists what can be read");
+            throw ErrorCodes.lacking(
+                    fleet,
+                    cluster.hosts(),
+                    ErrorCode.UNREADABLE_STATE,
+                    "the list of certificates would have gaps: " + String.join("; ", status.unknown()) + ". "
+                            + Remedy.STATUS_CERTIFICATES.in(cluster) + " lists what can be read");
         }
         return status.certificates();
     }
@@ -74,8 +78,12 @@ public record Credentials(Engine engine, Cluster cluster) {
     public Access admin() throws InterruptedException {
         var fleet = masters(List.of(ADMIN));
         return fromOutside(kubeconfig(fleet)
-                .orElseThrow(() -> ErrorCodes.lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, "no master of " + cluster.name()
-                        + " that answers has a control plane: apply a plan first, or check the masters")));
+                .orElseThrow(() -> ErrorCodes.lacking(
+                        fleet,
+                        cluster.masters(),
+                        ErrorCode.NOT_BUILT,
+                        "no master of " + cluster.name()
+                                + " that answers has a control plane: apply a plan first, or check the masters")));
     }
 
     /** The nodes' proxies serve nobody else, so others get the address of a master: the first whose apiserver is ready. */
@@ -163,8 +171,8 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** Has the hosts make their requests, and writes those into the definition's folder that need a signature. */
     public List<Path> requests(String... absent) throws InterruptedException {
         if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {
-            throw ErrorCode.UNSUPPORTED.exception("kha signs the certificates of " + cluster.name() + " itself: for requests, set "
-                    + Remedy.SIGNED_IN.in(cluster));
+            throw ErrorCode.UNSUPPORTED.exception("kha signs the certificates of " + cluster.name()
+                    + " itself: for requests, set " + Remedy.SIGNED_IN.in(cluster));
         }
         var names = HostNames.of(cluster, absent);
         engine.carryOut(
@@ -175,7 +183,10 @@ public record Credentials(Engine engine, Cluster cluster) {
                 .filter(host -> !cluster.outForRepair().contains(host))
                 .toList();
         if (!silent.isEmpty()) {
-            throw ErrorCodes.lacking(fleet, silent, ErrorCode.HOST_UNREACHABLE, 
+            throw ErrorCodes.lacking(
+                    fleet,
+                    silent,
+                    ErrorCode.HOST_UNREACHABLE,
                     "the hosts " + silent + " no longer answer: make them reachable, then call requests again");
         }
         var open = RequestsMade.open(fleet);

@@ -107,7 +107,8 @@ public final class Histories {
                     .get(Ownership.CLAIM);
             return fleet;
         } catch (UnknownRead u) {
-            throw ErrorCode.UNREADABLE_STATE.exception("the history cannot be read: " + u.getMessage() + ": " + Remedies.of(u), u);
+            throw ErrorCode.UNREADABLE_STATE.exception(
+                    "the history cannot be read: " + u.getMessage() + ": " + Remedies.of(u), u);
         }
     }
 }

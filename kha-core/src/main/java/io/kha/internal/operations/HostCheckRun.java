@@ -86,13 +86,15 @@ public final class HostCheckRun {
         for (var host : cluster.hosts()) {
             if (cluster.outForRepair().contains(host)) {
                 untried.add(host);
-                add(ErrorCode.HOST_LEFT_OUT, new Finding(
-                        Severity.WARNING,
-                        LinkFaults.PORTS,
-                        host.name(),
-                        "the host is out for repair, so nothing was tried there",
-                        "to check it before it comes back, remove it from " + Remedy.OUT_FOR_REPAIR.in(cluster)
-                                + " and check before you apply"));
+                add(
+                        ErrorCode.HOST_LEFT_OUT,
+                        new Finding(
+                                Severity.WARNING,
+                                LinkFaults.PORTS,
+                                host.name(),
+                                "the host is out for repair, so nothing was tried there",
+                                "to check it before it comes back, remove it from " + Remedy.OUT_FOR_REPAIR.in(cluster)
+                                        + " and check before you apply"));
                 continue;
             }
             try {
@@ -251,12 +253,14 @@ public final class HostCheckRun {
     private void unknown(UnknownRead e) {
         if (untried.add(e.host())) {
             var reason = e.words().isEmpty() ? ReadName.reason(e.why()) : e.words();
-            add(e.code(), new Finding(
-                    Severity.ERROR,
-                    ANSWERS,
-                    e.host().name(),
-                    "this host cannot be tried: " + reason,
-                    Remedies.of(e) + AGAIN));
+            add(
+                    e.code(),
+                    new Finding(
+                            Severity.ERROR,
+                            ANSWERS,
+                            e.host().name(),
+                            "this host cannot be tried: " + reason,
+                            Remedies.of(e) + AGAIN));
         }
     }
 

@@ -28,7 +28,10 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
         var fleet =
                 engine.read(cluster, hosts, host -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
         if (fleet.answering(cluster.masters()).isEmpty()) {
-            throw ErrorCodes.lacking(fleet, cluster.masters(), ErrorCode.HOST_LEFT_OUT, 
+            throw ErrorCodes.lacking(
+                    fleet,
+                    cluster.masters(),
+                    ErrorCode.HOST_LEFT_OUT,
                     "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");
         }
         Where.mastersAndEtcd(cluster).stream()

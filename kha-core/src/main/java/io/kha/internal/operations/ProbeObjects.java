@@ -106,7 +106,8 @@ public record ProbeObjects(Connection api, String run) {
         var answer = (ApiAnswer)
                 api.execute(Batch.reading(List.of(read)), Watch.NONE).answers().get(read);
         if (answer == null || !answer.found()) {
-            throw ErrorCodes.ofStatus(answer == null ? 0 : answer.status()).exception("GET " + path + (answer == null ? ": no answer" : ": HTTP " + answer.status()));
+            throw ErrorCodes.ofStatus(answer == null ? 0 : answer.status())
+                    .exception("GET " + path + (answer == null ? ": no answer" : ": HTTP " + answer.status()));
         }
         return JsonTrees.orMissing(answer.body());
     }

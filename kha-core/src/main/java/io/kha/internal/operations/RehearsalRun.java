@@ -59,7 +59,9 @@ public final class RehearsalRun {
     public RehearsalRun(Engine engine, Cluster cluster, Inventories inventories) {
         ExistingEtcdLimits.requireOwnEtcd(cluster);
         if (!Release.of(cluster).bindsTokens()) {
-            throw refused(ErrorCode.UNSUPPORTED, "it needs Kubernetes 1.21 or later: restore the backup onto spare hosts instead");
+            throw refused(
+                    ErrorCode.UNSUPPORTED,
+                    "it needs Kubernetes 1.21 or later: restore the backup onto spare hosts instead");
         }
         this.engine = engine;
         this.cluster = cluster;
@@ -73,8 +75,10 @@ public final class RehearsalRun {
     }
 
     private static KhaException noRoom(IOException e) {
-        return refused(ErrorCode.LOCAL_IO, "this machine's temporary folder does not take a copy of it (" + e.getMessage()
-                + "): make room there, or name another with -Djava.io.tmpdir");
+        return refused(
+                ErrorCode.LOCAL_IO,
+                "this machine's temporary folder does not take a copy of it (" + e.getMessage()
+                        + "): make room there, or name another with -Djava.io.tmpdir");
     }
 
     /** By way of a backup's file, as a restore takes it. */
@@ -84,7 +88,9 @@ public final class RehearsalRun {
             try {
                 new BackupRun(engine, cluster, Inventory.EMPTY, backup).copy(host, name, file.path());
             } catch (IOException | UnknownRead e) {
-                throw refused(Diagnostics.code(e, ErrorCode.BACKUP_PROBLEM), "the snapshot " + name + " cannot be copied: " + e.getMessage());
+                throw refused(
+                        Diagnostics.code(e, ErrorCode.BACKUP_PROBLEM),
+                        "the snapshot " + name + " cannot be copied: " + e.getMessage());
             }
             return of(backup);
         } catch (IOException e) {
@@ -138,10 +144,12 @@ public final class RehearsalRun {
         if (result.exit() == RehearsalHost.BAD_BACKUP) {
             failures.add(result.err().strip());
         } else if (!result.ok()) {
-            throw refused(ErrorCode.OPERATION_FAILED, host.master() + ": "
-                    + (result.exit() == CommandAnswer.NO_TIME
-                            ? "it took too long, or was killed"
-                            : redactor.clean(result.err().strip())));
+            throw refused(
+                    ErrorCode.OPERATION_FAILED,
+                    host.master() + ": "
+                            + (result.exit() == CommandAnswer.NO_TIME
+                                    ? "it took too long, or was killed"
+                                    : redactor.clean(result.err().strip())));
         }
         return report(Optional.of(host.master().name()), Optional.of(contents.taken()), result.out());
     }
@@ -156,14 +164,20 @@ public final class RehearsalRun {
         }
         return fit.stream()
                 .max(Comparator.comparingLong(host -> host.memory(fleet)))
-                .orElseThrow(() -> ErrorCodes.lacking(fleet, cluster.masters(), ErrorCode.HOST_UNFIT, NOT_REHEARSED + redactor.clean(obstacles.toString())));
+                .orElseThrow(() -> ErrorCodes.lacking(
+                        fleet,
+                        cluster.masters(),
+                        ErrorCode.HOST_UNFIT,
+                        NOT_REHEARSED + redactor.clean(obstacles.toString())));
     }
 
     /** What a restore would say of the backup. */
     private void compare(BackupContents contents, Seen master, String version) {
         if (ClusterIdentity.of(master).isNotFrom(contents.identity())) {
-            throw refused(ErrorCode.OTHER_CLUSTER, "it is of another cluster than these masters of " + cluster.name()
-                    + ": take that cluster's definition, or another backup");
+            throw refused(
+                    ErrorCode.OTHER_CLUSTER,
+                    "it is of another cluster than these masters of " + cluster.name()
+                            + ": take that cluster's definition, or another backup");
         }
         var missing = contents.missingKeys(cluster);
         if (!missing.isEmpty()) {
@@ -192,7 +206,9 @@ public final class RehearsalRun {
                 ? running.encryptionFile().map(contents.keys()::get)
                 : Optional.of(EncryptionConfig.of(cluster, EncryptionConfig.PLAIN));
         if (encryption.filter(OwnEncryption::needsKms).isPresent()) {
-            throw refused(ErrorCode.UNSUPPORTED, "its Secrets need a KMS plugin, which a rehearsal cannot reach: restore it onto spare hosts instead");
+            throw refused(
+                    ErrorCode.UNSUPPORTED,
+                    "its Secrets need a KMS plugin, which a rehearsal cannot reach: restore it onto spare hosts instead");
         }
         encryption.ifPresent(file -> keys.put(RehearsalHost.ENCRYPTION, file));
         return keys;

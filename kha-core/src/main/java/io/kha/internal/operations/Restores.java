@@ -132,8 +132,8 @@ public final class Restores implements AutoCloseable {
     /** The restore that a plan names. */
     Restore named(List<String> arguments, Cluster cluster) {
         return Restore.named(arguments, readFor != null && SameCluster.is(readFor, cluster) ? last : Optional.empty())
-                .orElseThrow(
-                        () -> ErrorCode.INVALID_CALL.exception("the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(cluster)));
+                .orElseThrow(() -> ErrorCode.INVALID_CALL.exception(
+                        "the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(cluster)));
     }
 
     @Override

@@ -41,8 +41,10 @@ public final class TakeOver {
         if (!failed.isEmpty()) {
             var reasons = new ArrayList<String>();
             failed.forEach((host, why) -> reasons.add(host.name() + " (" + why.getMessage() + ")"));
-            throw ErrorCodes.causedBy(List.copyOf(failed.values()), "some hosts were not taken over: " + String.join("; ", reasons)
-                    + ": make them reachable, then " + Remedy.TAKE_OVER_AGAIN.in(cluster));
+            throw ErrorCodes.causedBy(
+                    List.copyOf(failed.values()),
+                    "some hosts were not taken over: " + String.join("; ", reasons) + ": make them reachable, then "
+                            + Remedy.TAKE_OVER_AGAIN.in(cluster));
         }
         return hosts;
     }

@@ -92,7 +92,8 @@ public final class Issuer {
         var ca = Certificates.first(authority.certificate());
         var end = earlier(now.plus(request.validity()), ca.getNotAfter().toInstant());
         if (!end.isAfter(now)) {
-            throw ErrorCode.CERTIFICATE_PROBLEM.exception("the CA \"" + ca.getSubjectX500Principal().getName() + "\" expired at "
+            throw ErrorCode.CERTIFICATE_PROBLEM.exception("the CA \""
+                    + ca.getSubjectX500Principal().getName() + "\" expired at "
                     + ca.getNotAfter().toInstant() + " and can no longer sign certificates; give or make a new CA");
         }
         var subject = new X500NameBuilder(BCStyle.INSTANCE);

@@ -24,8 +24,7 @@ public final class PlanIdentity {
     /** Gives a plan its cluster's identity, and warns of hosts that its recipe would reset if they were that cluster's. */
     public static Plan identified(Plan plan, Recipe recipe, Fleet fleet) {
         var ownership = new Ownership(fleet);
-        var warnings =
-        recipe.placements().stream()
+        var warnings = recipe.placements().stream()
                 .filter(placement -> placement.step() instanceof HostReset)
                 .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
                 .flatMap(host -> ownership.whyNotReset(host).stream())
@@ -51,7 +50,9 @@ public final class PlanIdentity {
                 .filter(master -> Ownership.hasOtherName(master, fleet))
                 .flatMap(master -> Ownership.refusal(master, fleet).stream())
                 .findFirst();
-        if (taken.isPresent() && !planned.isEmpty() && Known.orElse(ownership::witnesses, List.of()).isEmpty()) {
+        if (taken.isPresent()
+                && !planned.isEmpty()
+                && Known.orElse(ownership::witnesses, List.of()).isEmpty()) {
             return taken.map(why -> Refusal.of(ErrorCode.OTHER_CLUSTER, why.where(), "plan", why.what(), why.remedy()));
         }
         return Known.orEmpty(() -> ownership.witnesses().stream().findFirst())

@@ -104,7 +104,9 @@ public final class Reviews {
         for (var review : reviews) {
             boolean yields = review.topic().yieldsToErrors();
             if (!yields || !errors) {
-                review.problems().apply(plan).forEach(it -> problems.add(ErrorCodes.give(plan.fleet(), review.code(), it)));
+                review.problems()
+                        .apply(plan)
+                        .forEach(it -> problems.add(ErrorCodes.give(plan.fleet(), review.code(), it)));
             }
             errors |= !yields && problems.stream().anyMatch(problem -> problem.severity() == Problem.Severity.ERROR);
         }

@@ -52,7 +52,10 @@ public final class LocalShell extends ProcessShell {
         } catch (IOException e) {
             closeQuietly(socket);
             throw new TransportException(
-                    Kind.UNREACHABLE, name(), "no connection to " + address + " port " + port + ": " + e.getMessage(), e);
+                    Kind.UNREACHABLE,
+                    name(),
+                    "no connection to " + address + " port " + port + ": " + e.getMessage(),
+                    e);
         }
     }
 

@@ -58,7 +58,8 @@ public final class ErrorCodes {
     /** The exception for something that some hosts lack. Those that do not answer may have it, so they are then the cause. */
     public static KhaException lacking(Fleet fleet, List<Host> hosts, ErrorCode otherwise, String message) {
         var causes = hosts.stream()
-                .flatMap(host -> fleet instanceof PlannedFleet planned ? planned.trouble(host).stream() : Stream.empty())
+                .flatMap(
+                        host -> fleet instanceof PlannedFleet planned ? planned.trouble(host).stream() : Stream.empty())
                 .toList();
         var lines = causes.stream().map(it -> "\n  - " + it.getMessage()).collect(Collectors.joining());
         return causes.isEmpty() ? otherwise.exception(message) : causedBy(causes, message + Shown.lines(lines));

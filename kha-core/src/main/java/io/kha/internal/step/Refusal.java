@@ -23,6 +23,6 @@ public record Refusal(Failure failure, List<Diagnostic> diagnostics) {
     }
 
     public Refusal worded(ErrorCode code, String said, String remedy) {
-        return of(code,  new Failure(failure.host(), failure.step(), failure.operation(), failure.exit(), said, remedy));
+        return of(code, new Failure(failure.host(), failure.step(), failure.operation(), failure.exit(), said, remedy));
     }
 }

@@ -105,7 +105,11 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
 
     public Symptom worded(String what, String remedy) {
         return new Symptom(
-                new Finding(finding.severity(), finding.check(), finding.host(), what, remedy), sign, cause, brief, code);
+                new Finding(finding.severity(), finding.check(), finding.host(), what, remedy),
+                sign,
+                cause,
+                brief,
+                code);
     }
 
     /** Marks this as a root cause, whose own words are short enough for the top of a report. */

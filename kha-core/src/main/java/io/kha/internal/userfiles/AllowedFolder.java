@@ -46,6 +46,7 @@ public record AllowedFolder(Path path) {
 
     /** CI keeps its token in the .git of a checkout. */
     private static boolean isWithin(Path root, Path file) {
-        return file.startsWith(root) && !root.relativize(file).toString().matches("(?is)(.*[/\\\\])?\\.git([/\\\\].*)?");
+        return file.startsWith(root)
+                && !root.relativize(file).toString().matches("(?is)(.*[/\\\\])?\\.git([/\\\\].*)?");
     }
 }

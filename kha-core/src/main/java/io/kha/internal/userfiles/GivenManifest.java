@@ -198,8 +198,11 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                         : of(source, bytes, "");
             }
         } catch (IOException | IllegalArgumentException e) {
-            var code = e.getCause() instanceof CertificateException ? ErrorCode.DOWNLOAD_REFUSED : ErrorCode.DOWNLOAD_FAILED;
-            return new GivenManifest(source, "", NOT_DOWNLOADED + shown + " (" + Logins.masked(e.toString()) + ")", code);
+            var code = e.getCause() instanceof CertificateException
+                    ? ErrorCode.DOWNLOAD_REFUSED
+                    : ErrorCode.DOWNLOAD_FAILED;
+            return new GivenManifest(
+                    source, "", NOT_DOWNLOADED + shown + " (" + Logins.masked(e.toString()) + ")", code);
         }
     }
 

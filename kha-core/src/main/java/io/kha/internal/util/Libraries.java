@@ -27,7 +27,8 @@ public final class Libraries {
     private static final String EXTENSION = "org.bouncycastle.asn1.x509.Extension";
 
     private static final String BUILDER = "org.bouncycastle.cert.X509v3CertificateBuilder";
-    private static final Pattern BOUNCY_JAR = Pattern.compile("bc(?:prov|pkix|util)-[\\w-]+-(\\d+\\.\\d+)[\\d.]*\\.jar");
+    private static final Pattern BOUNCY_JAR =
+            Pattern.compile("bc(?:prov|pkix|util)-[\\w-]+-(\\d+\\.\\d+)[\\d.]*\\.jar");
 
     private static final List<Library> ALL = List.of(
             new Library(
@@ -75,9 +76,11 @@ public final class Libraries {
                 .flatMap(name -> BOUNCY_JAR.matcher(place(name)).results())
                 .toList();
         if (jars.stream().map(jar -> jar.group(1)).distinct().count() > 1) {
-            throw new KhaException(ErrorCode.MISSING_DEPENDENCY, "kha needs the jars of Bouncy Castle in one version, found "
-                    + jars.stream().map(MatchResult::group).toList()
-                    + "; import kha-bom, or set their version in the program's build (mvn dependency:tree shows where they come from)");
+            throw new KhaException(
+                    ErrorCode.MISSING_DEPENDENCY,
+                    "kha needs the jars of Bouncy Castle in one version, found "
+                            + jars.stream().map(MatchResult::group).toList()
+                            + "; import kha-bom, or set their version in the program's build (mvn dependency:tree shows where they come from)");
         }
         if (together(BUILDER, "org.bouncycastle.cert.DeltaCertificateTool")
                 && !together(EXTENSION, "org.bouncycastle.asn1.x509.DeltaCertificateDescriptor")) {

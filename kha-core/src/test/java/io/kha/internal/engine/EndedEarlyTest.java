@@ -195,7 +195,8 @@ class EndedEarlyTest {
         try (var kha = kha(hosts, writesTwice())) {
             var parent = Cancellation.create();
             var outcome = kha.apply(kha.plan(bench.cluster), event -> {}, parent.orAfter(Duration.ofMillis(500)));
-            assertEquals(ErrorCode.DEADLINE_EXCEEDED, outcome.diagnostics().get(0).code());
+            assertEquals(
+                    ErrorCode.DEADLINE_EXCEEDED, outcome.diagnostics().get(0).code());
             answer.complete("");
             var rest = assertInstanceOf(Outcome.Cancelled.class, outcome).remaining();
             assertEquals(1, kha.apply(rest, event -> {}, parent).orThrow().changes());

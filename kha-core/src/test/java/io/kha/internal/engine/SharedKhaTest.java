@@ -149,7 +149,8 @@ class SharedKhaTest {
     void callsForOneDefinitionShareItsConnections() {
         var cluster = site(0);
         try (var kha = Kha.over(transport, o -> o.recipe(recipe))) {
-            kha.apply(Plan.read(cluster.with(c -> {}), kha.plan(cluster).toJson())).orThrow();
+            kha.apply(Plan.read(cluster.with(c -> {}), kha.plan(cluster).toJson()))
+                    .orThrow();
             assertTrue(kha.status(cluster).host("w1").reachable());
         }
         assertEquals(2, opened.get());
@@ -177,7 +178,8 @@ class SharedKhaTest {
             for (var cluster : List.of(site(1), failing)) {
                 var file = kha.diagnose(cluster, folder.resolve("zip")).file();
                 try (var zip = new ZipFile(file.toFile())) {
-                    assertEquals(cluster.equals(failing), zip.stream().anyMatch(it -> it.getName().endsWith("failure.txt")));
+                    assertEquals(cluster.equals(failing), zip.stream().anyMatch(it -> it.getName()
+                            .endsWith("failure.txt")));
                 }
                 Files.delete(file);
             }
@@ -248,7 +250,8 @@ class SharedKhaTest {
         var seen = new HashSet<String>();
         var pool = Executors.newSingleThreadExecutor();
         pool.submit(() -> MDC.put("request", "the pool's")).get();
-        try (var kha = Kha.over(transport, o -> o.recipe(recipe).executor(pool).log(line -> seen.add(MDC.get("request"))))) {
+        try (var kha =
+                Kha.over(transport, o -> o.recipe(recipe).executor(pool).log(line -> seen.add(MDC.get("request"))))) {
             MDC.put("request", "17");
             kha.apply(kha.plan(site(0))).orThrow();
             assertEquals(Set.of("17"), seen);

@@ -32,8 +32,8 @@ public final class Stage {
         this.source = source;
         this.cells = new CellBox(source);
         this.facts = new Facts(source::now, new Redactor());
-        seen.forEach((host, answers) ->
-                answers.ifPresentOrElse(a -> answered(host, a), () -> facts.silent(host, ErrorCode.HOST_UNREACHABLE, "cut off")));
+        seen.forEach((host, answers) -> answers.ifPresentOrElse(
+                a -> answered(host, a), () -> facts.silent(host, ErrorCode.HOST_UNREACHABLE, "cut off")));
     }
 
     /** The host answered more. */

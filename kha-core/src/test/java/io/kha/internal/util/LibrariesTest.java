@@ -46,7 +46,8 @@ class LibrariesTest {
 
         var said = refusal(older);
 
-        assertTrue(said.matches(".*one version, found .bcprov-.*, bcpkix-.*, bcutil-jdk18on-1.80.jar.*kha-bom.*"), said);
+        assertTrue(
+                said.matches(".*one version, found .bcprov-.*, bcpkix-.*, bcutil-jdk18on-1.80.jar.*kha-bom.*"), said);
     }
 
     private static String refusal(Path first) throws Exception {

@@ -34,7 +34,8 @@ final class DefinitionChange {
         }
         for (var entry : mapping(change).getValue()) {
             if (!KEYS.contains(key(entry))) {
-                throw ErrorCode.INVALID_CALL.exception("an upgrade cannot set \"" + key(entry) + "\": the keys are " + KEYS);
+                throw ErrorCode.INVALID_CALL.exception(
+                        "an upgrade cannot set \"" + key(entry) + "\": the keys are " + KEYS);
             }
         }
     }

@@ -136,7 +136,8 @@ record Rendering(
         try (var in = new GZIPInputStream(new ByteArrayInputStream(packed.reveal()))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw ErrorCode.UNREADABLE_STATE.exception(file(chart).path() + " on " + master + " is damaged: delete it", e);
+            throw ErrorCode.UNREADABLE_STATE.exception(
+                    file(chart).path() + " on " + master + " is damaged: delete it", e);
         }
     }
 

@@ -37,7 +37,9 @@ public final class BackupAllowed {
         var members = fleet.answering(cluster.etcdMembers());
         var healthy = EtcdMember.healthyAmong(members, fleet);
         require(fleet, healthy.isEmpty() ? members : healthy);
-        refuse(ErrorCode.ETCD_PROBLEM, EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());
+        refuse(
+                ErrorCode.ETCD_PROBLEM,
+                EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());
     }
 
     /**
@@ -47,14 +49,18 @@ public final class BackupAllowed {
      */
     public static void require(Fleet fleet, List<Host> sources) {
         var cluster = fleet.cluster();
-        refuse(ErrorCode.OTHER_CLUSTER, Where.mastersAndEtcd(cluster).stream()
-                .flatMap(host -> Ownership.refusal(host, fleet).stream())
-                .distinct()
-                .toList());
-        refuse(ErrorCode.ETCD_PROBLEM, fleet.answering(sources).stream()
-                .flatMap(host -> EtcdData.trouble(fleet.seen(host), fleet).stream())
-                .map(BackupAllowed::error)
-                .toList());
+        refuse(
+                ErrorCode.OTHER_CLUSTER,
+                Where.mastersAndEtcd(cluster).stream()
+                        .flatMap(host -> Ownership.refusal(host, fleet).stream())
+                        .distinct()
+                        .toList());
+        refuse(
+                ErrorCode.ETCD_PROBLEM,
+                fleet.answering(sources).stream()
+                        .flatMap(host -> EtcdData.trouble(fleet.seen(host), fleet).stream())
+                        .map(BackupAllowed::error)
+                        .toList());
     }
 
     private static Problem error(Decision.Refused why) {

@@ -149,10 +149,14 @@ public record BackupContents(
         var cluster = fleet.cluster();
         var masters = masters(fleet).stream().map(fleet::seen).toList();
         if (masters.isEmpty()) {
-            throw ErrorCodes.lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, "no backup was made, because no master of " + cluster.name()
-                    + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first."
-                    + " If the cluster was never built to its end, or its reset was interrupted, restore a backup or finish with "
-                    + Remedy.RESET.in(fleet));
+            throw ErrorCodes.lacking(
+                    fleet,
+                    cluster.masters(),
+                    ErrorCode.NOT_BUILT,
+                    "no backup was made, because no master of " + cluster.name()
+                            + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first."
+                            + " If the cluster was never built to its end, or its reset was interrupted, restore a backup or finish with "
+                            + Remedy.RESET.in(fleet));
         }
         var first = masters.get(0);
         if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {

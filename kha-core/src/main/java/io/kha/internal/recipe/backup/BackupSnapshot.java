@@ -96,16 +96,20 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
         return fleet.cluster().etcdMembers().stream()
                 .filter(host -> isCurrent(host, fleet, inventory))
                 .findFirst()
-                .orElseThrow(() -> ErrorCodes.lacking(fleet, fleet.cluster().etcdMembers(), ErrorCode.ETCD_QUORUM, knownCause
-                        .get()
-                        .orElseGet(() -> "no member of etcd is healthy, so a backup could be out of date: "
-                                + SurvivingMembers.repair(fleet)
-                                        .map(repair -> repair + "; or save a member's data as it is, with "
-                                                + Remedy.BACKUP_FROM.in(
-                                                        fleet,
-                                                        SurvivingMembers.of(fleet)
-                                                                .get(0)))
-                                        .orElseGet(() -> SurvivingMembers.recovery(fleet)))));
+                .orElseThrow(() -> ErrorCodes.lacking(
+                        fleet,
+                        fleet.cluster().etcdMembers(),
+                        ErrorCode.ETCD_QUORUM,
+                        knownCause
+                                .get()
+                                .orElseGet(() -> "no member of etcd is healthy, so a backup could be out of date: "
+                                        + SurvivingMembers.repair(fleet)
+                                                .map(repair -> repair + "; or save a member's data as it is, with "
+                                                        + Remedy.BACKUP_FROM.in(
+                                                                fleet,
+                                                                SurvivingMembers.of(fleet)
+                                                                        .get(0)))
+                                                .orElseGet(() -> SurvivingMembers.recovery(fleet)))));
     }
 
     @Override

@@ -101,6 +101,7 @@ public record TimerSnapshot(SnapshotName name, Host member) {
     }
 
     private KhaException refused(String why) {
-        return ErrorCode.BACKUP_PROBLEM.exception("the snapshot " + name + " on " + member + " cannot be used, because " + why);
+        return ErrorCode.BACKUP_PROBLEM.exception(
+                "the snapshot " + name + " on " + member + " cannot be used, because " + why);
     }
 }

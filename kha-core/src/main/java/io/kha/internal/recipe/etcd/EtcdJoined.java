@@ -100,7 +100,9 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
             return ErrorCodes.refused(
                     fleet,
                     ErrorCode.ETCD_QUORUM,
-                    "etcd", "a member is to be added, but etcd has no quorum", SurvivingMembers.remedy(fleet));
+                    "etcd",
+                    "a member is to be added, but etcd has no quorum",
+                    SurvivingMembers.remedy(fleet));
         }
         var etcdctl = Etcdctl.apart(seen, fleet);
         var ops = new ArrayList<>(List.of(etcdctl.awaitHealthy(voters)));

@@ -162,21 +162,26 @@ public final class SurvivingMembers {
         }
         var best = logs.entrySet().stream().max(Map.Entry.comparingByValue(EtcdLog.NEWER));
         if (own == null || best.isEmpty()) {
-            throw ErrorCodes.lacking(fleet, List.of(named), ErrorCode.ETCD_PROBLEM, "no backup was made, because " + name
-                    + (fleet.answers(named)
-                            ? " has no log of this cluster's etcd in " + EtcdFolder.path(cluster)
-                            : " does not answer")
-                    + ": "
-                    + best.map(other -> "take the surviving member " + other.getKey() + ", with "
-                                    + Remedy.BACKUP_FROM.in(fleet, other.getKey()))
-                            .orElse("bring back a member with its data, or restore a backup"));
+            throw ErrorCodes.lacking(
+                    fleet,
+                    List.of(named),
+                    ErrorCode.ETCD_PROBLEM,
+                    "no backup was made, because " + name
+                            + (fleet.answers(named)
+                                    ? " has no log of this cluster's etcd in " + EtcdFolder.path(cluster)
+                                    : " does not answer")
+                            + ": "
+                            + best.map(other -> "take the surviving member " + other.getKey() + ", with "
+                                            + Remedy.BACKUP_FROM.in(fleet, other.getKey()))
+                                    .orElse("bring back a member with its data, or restore a backup"));
         }
         if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
             var newer = best.get().getKey();
-            throw ErrorCode.UNSAFE_CHANGE.exception("no backup was made, because the surviving member " + newer + " has newer data than "
-                    + name + ": call " + Remedy.BACKUP_FROM.in(fleet, newer)
-                    + ". If that data turns out to be damaged, move "
-                    + EtcdFolder.path(cluster) + " aside on " + newer + ", and take " + name);
+            throw ErrorCode.UNSAFE_CHANGE.exception(
+                    "no backup was made, because the surviving member " + newer + " has newer data than "
+                            + name + ": call " + Remedy.BACKUP_FROM.in(fleet, newer)
+                            + ". If that data turns out to be damaged, move "
+                            + EtcdFolder.path(cluster) + " aside on " + newer + ", and take " + name);
         }
         return named;
     }

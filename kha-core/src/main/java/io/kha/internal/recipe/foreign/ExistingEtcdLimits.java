@@ -27,8 +27,9 @@ public final class ExistingEtcdLimits {
     /** Fails for an existing etcd, which may hold more than this cluster. */
     public static void requireOwnEtcd(Cluster cluster) {
         if (cluster.etcd().existing().isPresent()) {
-            throw ErrorCode.UNSUPPORTED.exception("kha neither backs up nor restores an existing etcd, which " + cluster.name()
-                    + " has: use etcd's own snapshots, and keep a copy of " + PkiFiles.FOLDER + " of one master");
+            throw ErrorCode.UNSUPPORTED.exception("kha neither backs up nor restores an existing etcd, which "
+                    + cluster.name() + " has: use etcd's own snapshots, and keep a copy of " + PkiFiles.FOLDER
+                    + " of one master");
         }
     }
 

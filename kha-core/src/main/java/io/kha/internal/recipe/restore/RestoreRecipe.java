@@ -79,7 +79,8 @@ public final class RestoreRecipe {
                 StepId.KUBEADM_JOIN_CONTROL_PLANE.id(),
                 StepId.KUBEADM_JOIN.id());
         if (!ids.containsAll(needed)) {
-            throw ErrorCode.INVALID_RECIPE.exception("a restore needs a recipe with the standard steps " + String.join(", ", needed));
+            throw ErrorCode.INVALID_RECIPE.exception(
+                    "a restore needs a recipe with the standard steps " + String.join(", ", needed));
         }
         var all = new ArrayList<Placement>();
         var barrier = new String[0];

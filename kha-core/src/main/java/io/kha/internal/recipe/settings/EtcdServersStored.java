@@ -89,7 +89,8 @@ public final class EtcdServersStored extends FixedReadsStep implements Maintenan
             throw ErrorCode.UNREADABLE_STATE.exception("the ConfigMap kubeadm-config cannot be read: "
                     + answer.err().strip());
         } catch (JsonProcessingException e) {
-            throw ErrorCode.UNREADABLE_STATE.exception("the ConfigMap kubeadm-config cannot be read: the answer is not JSON", e);
+            throw ErrorCode.UNREADABLE_STATE.exception(
+                    "the ConfigMap kubeadm-config cannot be read: the answer is not JSON", e);
         }
     }
 }

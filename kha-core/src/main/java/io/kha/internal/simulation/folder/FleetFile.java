@@ -24,14 +24,16 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
     static FleetFile open(Path folder) {
         var file = folder.toAbsolutePath().resolve("simulated-hosts.json.gz");
         if (Files.exists(folder) && !Files.isDirectory(folder)) {
-            throw ErrorCode.LOCAL_IO.exception(folder + " is a file, and simulated hosts need a folder: give another name");
+            throw ErrorCode.LOCAL_IO.exception(
+                    folder + " is a file, and simulated hosts need a folder: give another name");
         }
         try {
             return new FleetFile(
                     file,
                     Lock.ifFree(folder, "simulated-hosts.lock")
-                            .orElseThrow(() -> ErrorCode.LOCKED.exception("another call is using the simulated hosts in " + folder
-                                    + ". Nothing was changed: try again when it has ended")));
+                            .orElseThrow(
+                                    () -> ErrorCode.LOCKED.exception("another call is using the simulated hosts in "
+                                            + folder + ". Nothing was changed: try again when it has ended")));
         } catch (IOException e) {
             throw unusable(file, e);
         }
@@ -58,8 +60,8 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
     void write(ObjectNode document) {
         var bytes = document.toString().getBytes(StandardCharsets.UTF_8);
         if (bytes.length > LIMIT) {
-            throw ErrorCode.UNSUPPORTED.exception("the simulated hosts take more than " + (LIMIT >> 20) + " MiB, so " + file
-                    + " stays as it was: simulate fewer hosts in one folder");
+            throw ErrorCode.UNSUPPORTED.exception("the simulated hosts take more than " + (LIMIT >> 20) + " MiB, so "
+                    + file + " stays as it was: simulate fewer hosts in one folder");
         }
         try {
             NewFile.whole(

@@ -39,15 +39,17 @@ public final class Api {
             return work.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ErrorCode.INTERRUPTED.exception("interrupted; the cluster goes on with the changes that it already has", e);
+            throw ErrorCode.INTERRUPTED.exception(
+                    "interrupted; the cluster goes on with the changes that it already has", e);
         }
     }
 
     private ApiAnswer ask(String path) {
         var answer = interruptible(() -> reach.ask(Request.get(path)));
         if (!answer.found() && answer.status() != 404) {
-            throw ErrorCodes.ofStatus(answer.status()).exception("GET " + path + " answered " + answer.status() + ": "
-                    + Doc.parse(answer.body()).text("message"));
+            throw ErrorCodes.ofStatus(answer.status())
+                    .exception("GET " + path + " answered " + answer.status() + ": "
+                            + Doc.parse(answer.body()).text("message"));
         }
         return answer;
     }

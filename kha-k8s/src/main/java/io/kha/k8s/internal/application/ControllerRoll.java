@@ -27,14 +27,16 @@ public record ControllerRoll(Api api, Workload controller, Function<String, KhaE
     private static final String UPDATE = "io.kha/update";
 
     private Doc now() {
-        return api.object(controller.path()).orElseThrow(() -> ErrorCode.NOT_FOUND.exception("the cluster has no " + controller));
+        return api.object(controller.path())
+                .orElseThrow(() -> ErrorCode.NOT_FOUND.exception("the cluster has no " + controller));
     }
 
     /** The image before the last update. */
     public String before() {
         var image = now().annotation(BEFORE);
         if (image.isEmpty()) {
-            throw ErrorCode.NOT_FOUND.exception(controller + " has had no rolling update: roll to the image that you want");
+            throw ErrorCode.NOT_FOUND.exception(
+                    controller + " has had no rolling update: roll to the image that you want");
         }
         return image;
     }

@@ -62,8 +62,9 @@ public record Rolled(Doc patch, List<String> notes) {
                 .map(c -> c.text("name"))
                 .toList();
         if (same.size() != 1) {
-            throw ErrorCode.INVALID_CALL.exception(deployment.name() + " has " + all.size() + " containers, of which " + same.size()
-                    + " have an image " + repository(image) + ": change the image in the manifest and deploy it again");
+            throw ErrorCode.INVALID_CALL.exception(deployment.name() + " has " + all.size() + " containers, of which "
+                    + same.size() + " have an image " + repository(image)
+                    + ": change the image in the manifest and deploy it again");
         }
         return same.get(0);
     }

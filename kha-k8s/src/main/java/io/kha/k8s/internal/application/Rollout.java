@@ -68,7 +68,8 @@ public final class Rollout {
         open.clear();
         for (var workload : workloads) {
             var now = api.object(workload.path())
-                    .orElseThrow(() -> ErrorCode.NOT_FOUND.exception(workload + " was deleted while its pods were waited for"));
+                    .orElseThrow(() ->
+                            ErrorCode.NOT_FOUND.exception(workload + " was deleted while its pods were waited for"));
             if (!workload.ready(now)) {
                 open.put(workload, now);
             }

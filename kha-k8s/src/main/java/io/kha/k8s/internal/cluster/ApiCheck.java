@@ -94,7 +94,7 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
             // An apiserver outlives its etcd, and then answers with errors. It gives the same status for every path.
             var sign = e.status() == 429 || e.status() >= 500 ? Sign.NEEDS_QUORUM : Sign.NONE;
             findings.all.add(new Symptom(
-                    new Finding(Severity.ERROR, id(), "", e.what(), e.remedy()), sign, "status " + e.status())
+                            new Finding(Severity.ERROR, id(), "", e.what(), e.remedy()), sign, "status " + e.status())
                     .coded(ErrorCodes.ofStatus(e.status())));
         }
         return Symptom.findings(findings.all);
