@@ -82,6 +82,12 @@ class CommandTransportTest {
     @ParameterizedTest
     @ValueSource(strings = {"exec \"$@\"", "\"$@\"; exit"})
     void aTunnelHasNoBanner_andEndsWithItsConnection(String script) throws Exception {
+        for (int i = 0; i < 30; i++) { // the end may come while the host still starts its processes
+            closedAtOnce(script);
+        }
+    }
+
+    private void closedAtOnce(String script) throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getByName(host.address()));
                 var connection = client("printf Welcome; " + script).connect(host);
                 var tunnel = connection.tunnel(host.address(), server.getLocalPort());

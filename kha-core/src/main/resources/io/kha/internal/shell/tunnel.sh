@@ -4,13 +4,15 @@
 tunnel() {
     exec bash --norc -c '
         exec 3<>"/dev/tcp/$2/$3" 4<&0 || exit
+        # The end of the input ends it. A signal between the two forks would leave the first cat behind.
+        trap "" HUP TERM
         echo "$1"
         exec 2>/dev/null
-        stop() { kill $(jobs -pr); }
-        trap stop EXIT
-        # A server that takes no more may still have sent an answer.
-        { cat <&4 || sleep 2; kill $$; } >&3 &
         cat <&3 &
-        wait $!
+        reader=$!
+        # A server that takes no more may still have sent an answer.
+        { cat <&4 || sleep 2; kill -s KILL "$reader"; } >&3 &
+        wait "$reader"
+        kill -s KILL $!
     ' bash "$M" "$@"
 }
