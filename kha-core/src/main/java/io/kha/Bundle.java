@@ -80,7 +80,7 @@ public final class Bundle implements JsonDocument {
         var wishes = wishes(say);
         try {
             var probed = BundleRun.probe(cluster, wishes);
-            return new DownloadReport(probed.found(), probed.failures(), probed.warnings());
+            return new DownloadReport(probed.found(), probed.failures(), probed.diagnostics());
         } catch (LinkageError e) {
             throw Libraries.mismatch(e);
         } catch (InterruptedException e) {

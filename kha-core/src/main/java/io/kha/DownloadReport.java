@@ -2,18 +2,19 @@ package io.kha;
 
 import io.kha.internal.bundle.BundleText;
 import io.kha.internal.document.Forms;
+import io.kha.internal.util.Diagnostics;
 import java.util.List;
 
 /** What {@link Bundle#probe(Cluster)} has found. Its texts are for people, and have no secret. Immutable. */
 public final class DownloadReport implements JsonDocument {
     private final List<String> found;
     private final List<String> failures;
-    private final List<Problem> warnings;
+    private final List<Diagnostic> diagnostics;
 
-    DownloadReport(List<String> found, List<String> failures, List<Problem> warnings) {
+    DownloadReport(List<String> found, List<String> failures, List<Diagnostic> diagnostics) {
         this.found = found;
         this.failures = failures;
-        this.warnings = warnings;
+        this.diagnostics = diagnostics;
     }
 
     /** Returns whether nothing has failed. */
@@ -33,10 +34,17 @@ public final class DownloadReport implements JsonDocument {
 
     /** What could not be tried or is odd, and does not stop a build. */
     public List<Problem> warnings() {
-        return warnings;
+        return Diagnostics.problems(diagnostics).stream()
+                .filter(it -> it.severity() == Problem.Severity.WARNING)
+                .toList();
     }
 
-    /** Returns {@code passed}, {@code found}, {@code failures} and {@code warnings} as JSON. */
+    /** The failures and then the warnings, with their codes. */
+    public List<Diagnostic> diagnostics() {
+        return diagnostics;
+    }
+
+    /** Returns this report as JSON. */
     @Override
     public String toJson() {
         return Forms.indented(this).replace("\r\n", "\n") + "\n";

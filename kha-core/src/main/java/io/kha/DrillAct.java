@@ -1,11 +1,13 @@
 package io.kha;
 
 import io.kha.internal.model.Requests;
-import io.kha.internal.util.Shown;
+import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Lists;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** What happened while a drill had one part of a cluster stopped. Immutable. */
 public final class DrillAct implements JsonDocument {
@@ -16,7 +18,7 @@ public final class DrillAct implements JsonDocument {
     private final Instant began;
     private final Instant ended;
     private final List<Failover> failovers;
-    private final String problem;
+    final List<Diagnostic> problems;
     private final Requests requests;
 
     private DrillAct(Builder builder, Instant ended, Requests all) {
@@ -26,13 +28,10 @@ public final class DrillAct implements JsonDocument {
         this.failovers = List.copyOf(builder.failovers);
         this.requests = all.between(began, ended);
         var outage = requests.longestOutage();
-        this.problem = outage.compareTo(LONGEST_OUTAGE) > 0
-                ? joined(builder.problem, "the API did not answer for " + outage.toSeconds() + " seconds")
-                : builder.problem;
-    }
-
-    private static String joined(String before, String why) {
-        return before.isEmpty() ? why : before + "; " + why;
+        var away = "the API did not answer for " + outage.toSeconds() + " seconds";
+        this.problems = outage.compareTo(LONGEST_OUTAGE) > 0
+                ? Lists.with(builder.problems, Diagnostics.error(ErrorCode.CONTROL_PLANE_PROBLEM, part, away, ""))
+                : List.copyOf(builder.problems);
     }
 
     /** The part that was stopped, such as {@link Drill#SCHEDULER}. */
@@ -57,7 +56,7 @@ public final class DrillAct implements JsonDocument {
 
     /** Why the cluster has not passed; empty if it has. */
     public String problem() {
-        return problem;
+        return problems.stream().map(Diagnostic::what).collect(Collectors.joining("; "));
     }
 
     /** The longest time in which requests to the cluster's endpoint failed or took more than a second; zero if there was none. */
@@ -80,7 +79,7 @@ public final class DrillAct implements JsonDocument {
         private final String part;
         private final Instant began;
         private final List<Failover> failovers = new ArrayList<>();
-        private String problem = "";
+        private final List<Diagnostic> problems = new ArrayList<>();
 
         Builder(String part, Instant began) {
             this.part = part;
@@ -101,7 +100,14 @@ public final class DrillAct implements JsonDocument {
 
         /** Adds a reason why the cluster has not passed. */
         public Builder problem(String why) {
-            problem = joined(problem, Shown.visible(why));
+            return problem(ErrorCode.CONTROL_PLANE_PROBLEM, why);
+        }
+
+        /** Adds a reason with another code than {@link ErrorCode#CONTROL_PLANE_PROBLEM}. */
+        public Builder problem(ErrorCode code, String why) {
+            if (!why.isEmpty()) {
+                problems.add(Diagnostic.of(code, Problem.error(part, why, "")));
+            }
             return this;
         }
 
@@ -113,6 +119,6 @@ public final class DrillAct implements JsonDocument {
     @Override
     public String toString() {
         return part + ": "
-                + (problem.isEmpty() ? "longest outage " + longestOutage().toMillis() + " ms" : problem);
+                + (problems.isEmpty() ? "longest outage " + longestOutage().toMillis() + " ms" : problem());
     }
 }

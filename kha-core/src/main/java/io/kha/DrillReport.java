@@ -5,6 +5,8 @@ import io.kha.internal.document.DrillText;
 import io.kha.internal.document.Forms;
 import io.kha.internal.model.Requests;
 import io.kha.internal.model.Term;
+import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +25,7 @@ public final class DrillReport implements JsonDocument {
     private final Instant began;
     private final Instant ended;
     private final List<DrillAct> acts;
-    private final List<String> problems;
+    private final List<Diagnostic> problems;
     private final Requests requests;
     private final List<Term> terms;
     private final int writes;
@@ -90,7 +92,17 @@ public final class DrillReport implements JsonDocument {
 
     /** What else is wrong: a sentence each, such as two hosts that held the VIP, or a finding after the drill. */
     public List<String> problems() {
-        return problems;
+        return problems.stream().map(Diagnostic::what).toList();
+    }
+
+    /** Why the cluster has not passed: lost writes, the problems of the acts, and the other problems. */
+    public List<Diagnostic> diagnostics() {
+        var all = new ArrayList<Diagnostic>();
+        if (lostWrites != 0) {
+            all.add(Diagnostics.error(ErrorCode.ETCD_PROBLEM, "", "confirmed writes were lost: " + lostWrites, ""));
+        }
+        acts.forEach(act -> all.addAll(act.problems));
+        return Lists.concat(all, problems);
     }
 
     /** The number of requests that were sent to the cluster's endpoint, ten a second, each on a new connection. */
@@ -125,9 +137,7 @@ public final class DrillReport implements JsonDocument {
 
     /** Returns whether others took over every time, the API was never away for more than 10 seconds, no write was lost, and nothing else is wrong. */
     public boolean passed() {
-        return problems.isEmpty()
-                && lostWrites == 0
-                && acts.stream().allMatch(act -> act.problem().isEmpty());
+        return diagnostics().isEmpty();
     }
 
     /**
@@ -137,7 +147,7 @@ public final class DrillReport implements JsonDocument {
      */
     public DrillReport orThrow() {
         if (!passed()) {
-            throw new RunFailedException(ErrorCode.CONTROL_PLANE_PROBLEM, toString());
+            throw new RunFailedException(diagnostics(), toString());
         }
         return this;
     }
@@ -164,7 +174,7 @@ public final class DrillReport implements JsonDocument {
         private record Ended(DrillAct.Builder act, Instant ended) {}
 
         private final List<Ended> acts = new ArrayList<>();
-        private final List<String> problems = new ArrayList<>();
+        private final List<Diagnostic> problems = new ArrayList<>();
         private final List<Requests.Sent> requests = new ArrayList<>();
         private final List<ClusterStatus> leaders = new ArrayList<>();
         private final Map<String, String> skipped = new LinkedHashMap<>();
@@ -215,7 +225,12 @@ public final class DrillReport implements JsonDocument {
 
         /** Adds something else that is wrong. */
         public Builder problem(String what) {
-            problems.add(Shown.visible(what));
+            return problem(ErrorCode.CONTROL_PLANE_PROBLEM, what);
+        }
+
+        /** Adds a problem with another code than {@link ErrorCode#CONTROL_PLANE_PROBLEM}. */
+        public Builder problem(ErrorCode code, String what) {
+            problems.add(Diagnostic.of(code, Problem.error("", what, "")));
             return this;
         }
     }

@@ -1,6 +1,8 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +18,18 @@ public interface Event extends JsonDocument {
     /** The id of the step; empty if the event does not belong to a step. */
     String step();
 
+    /**
+     * Jackson ignores this for a program's own event, and writes that like any other class. An event gets kha's form by naming
+     * {@link JsonDocument} first among its interfaces, as those of kha do.
+     */
+    @JsonValue(false)
+    @Override
+    default Map<String, @Nullable Object> toMap() {
+        return JsonDocument.super.toMap();
+    }
+
     /** An operation starts. */
-    record Began(String host, String step, String operation) implements Event {
+    record Began(String host, String step, String operation) implements JsonDocument, Event {
         @Override
         public String toString() {
             return host + ": " + step + ": " + operation;
@@ -25,7 +37,7 @@ public interface Event extends JsonDocument {
     }
 
     /** Part of the files for a host has been sent, by this machine or by another host: {@code bytes} of {@code total}. */
-    record Sent(String host, String step, long bytes, long total) implements Event {
+    record Sent(String host, String step, long bytes, long total) implements JsonDocument, Event {
         @Override
         public String toString() {
             return host + ": " + step + ": sent " + bytes / 1_000_000 + " of " + total / 1_000_000 + " MB";
@@ -33,7 +45,7 @@ public interface Event extends JsonDocument {
     }
 
     /** An operation has ended. */
-    record Ended(String host, String step, String operation, int exit, Duration took) implements Event {
+    record Ended(String host, String step, String operation, int exit, Duration took) implements JsonDocument, Event {
         @Override
         public String toString() {
             return host + ": " + step + ": " + operation + (exit == 0 ? " done" : " FAILED (" + exit + ")") + " in "
@@ -45,7 +57,7 @@ public interface Event extends JsonDocument {
      * A step is finished: a second check after its operations found nothing left to change. {@code done} of the {@code planned} steps of
      * the plan are finished; steps that were already done before this apply do not count.
      */
-    record Proven(String host, String step, int done, int planned) implements Event {
+    record Proven(String host, String step, int done, int planned) implements JsonDocument, Event {
         @Override
         public String toString() {
             return host + ": " + step + ": done (" + done + " of " + planned + ")";
@@ -53,7 +65,7 @@ public interface Event extends JsonDocument {
     }
 
     /** The connection to a host was lost and has been restored. kha now reads what became of the running operation. */
-    record Reconnected(String host, String step, String why) implements Event {
+    record Reconnected(String host, String step, String why) implements JsonDocument, Event {
         @Override
         public String toString() {
             return host + ": reconnected after " + why;
@@ -61,7 +73,7 @@ public interface Event extends JsonDocument {
     }
 
     /** A call has done its work, but has seen something that needs attention, such as an alarm of etcd during a backup. */
-    final class Warned implements Event {
+    final class Warned implements JsonDocument, Event {
         private final String host;
         private final String step;
         private final String what;
@@ -95,7 +107,7 @@ public interface Event extends JsonDocument {
     }
 
     /** A method of {@link Kha} was called; it may still wait for another call. Only {@link Kha.Builder#listener} gets this. */
-    final class CallStarted implements Event {
+    final class CallStarted implements JsonDocument, Event {
         private final String call;
 
         /** Creates the event. */
@@ -125,7 +137,7 @@ public interface Event extends JsonDocument {
     }
 
     /** A method of {@link Kha} returns or throws. Only {@link Kha.Builder#listener} gets this. */
-    final class CallEnded implements Event {
+    final class CallEnded implements JsonDocument, Event {
         private final String call;
         private final Duration took;
         private final String result;
@@ -176,7 +188,7 @@ public interface Event extends JsonDocument {
     }
 
     /** A step failed. */
-    record Failed(String host, String step, String what) implements Event {
+    record Failed(String host, String step, String what) implements JsonDocument, Event {
         @Override
         public String toString() {
             return host + ": " + step + ": FAILED: " + what;

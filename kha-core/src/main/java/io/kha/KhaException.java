@@ -52,13 +52,13 @@ public class KhaException extends RuntimeException implements JsonDocument {
 
     /** Whether the same call may succeed later; see {@link ErrorCode#retryable()}. */
     public boolean retryable() {
-        return code.retryable();
+        return code().retryable();
     }
 
     /** Each problem behind this exception; at least one. */
     public List<Diagnostic> diagnostics() {
         return diagnostics != null
                 ? diagnostics
-                : List.of(Diagnostics.error(code, "", String.valueOf(getMessage()), ""));
+                : List.of(Diagnostics.error(code(), "", String.valueOf(getMessage()), ""));
     }
 }

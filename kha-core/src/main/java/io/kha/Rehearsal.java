@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.util.Diagnostics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What {@link Kha#rehearse} has found. Immutable.
@@ -46,6 +48,15 @@ public record Rehearsal(
     /** Whether nothing is wrong with the backup. */
     public boolean passed() {
         return failures.isEmpty();
+    }
+
+    /** The failures and then the warnings, all with the code {@link ErrorCode#BACKUP_PROBLEM}. */
+    public List<Diagnostic> diagnostics() {
+        var code = ErrorCode.BACKUP_PROBLEM;
+        return Stream.concat(
+                        failures.stream().map(it -> Diagnostics.error(code, "", it, "")),
+                        warnings.stream().map(it -> Diagnostic.of(code, Problem.warning("", it, ""))))
+                .toList();
     }
 
     /** How old the backup was when the rehearsal began. */

@@ -1,5 +1,6 @@
 package io.kha;
 
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +23,8 @@ public final class RunFailedException extends KhaException {
         this.report = report;
     }
 
-    RunFailedException(ErrorCode code, String message) {
-        super(code, message);
+    RunFailedException(List<Diagnostic> diagnostics, String message) {
+        super(diagnostics, message, null);
         this.outcome = null;
         this.report = null;
     }

@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Definition;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Wording;
 import java.io.IOException;
@@ -56,7 +57,8 @@ final class Adopt extends HostsCommand {
             });
             Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
             var missing = secrets.stream().map(Path::toString).toList();
-            document(Map.of("file", file.toString(), "problems", cluster.warnings(), "secretFiles", missing));
+            var problems = coded(ErrorCode.INVALID_DEFINITION, cluster.warnings());
+            document(Map.of("file", file.toString(), "problems", problems, "secretFiles", missing));
         }
         people().println("Wrote " + file + ". Read it, then run kha plan.");
         if (!secrets.isEmpty()) { // a warning has told what they are

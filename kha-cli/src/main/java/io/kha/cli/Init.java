@@ -85,7 +85,7 @@ final class Init extends Subcommand {
                 + (inventory == null
                         ? ". Put your hosts and networks into it, then run kha plan.\nTo try it as it is, run kha apply --simulated."
                         : ". Check its name, roles, version and network, then run kha plan."));
-        document(Map.of("file", file.toString(), "problems", warnings));
+        document(Map.of("file", file.toString(), "problems", coded(ErrorCode.INVALID_DEFINITION, warnings)));
         return Main.DONE;
     }
 

@@ -2,9 +2,11 @@ package io.kha.cli;
 
 import io.kha.Cluster;
 import io.kha.DefinitionFiles;
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.JsonDocument;
 import io.kha.KhaException;
+import io.kha.Problem;
 import io.kha.Wording;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -65,6 +67,10 @@ abstract class Subcommand implements Callable<Integer> {
             }
         }
         return DefinitionFiles.of(files).wording(Wording.COMMAND);
+    }
+
+    static List<Diagnostic> coded(ErrorCode code, List<Problem> warnings) {
+        return warnings.stream().map(it -> Diagnostic.of(code, it)).toList();
     }
 
     final boolean json() {

@@ -56,10 +56,12 @@ final class Validate extends Subcommand {
             var text = files().toYaml();
             printFile(text, Map.of("definition", text));
         } else {
-            List<?> warnings = untrusted != null
+            var warnings = untrusted != null
                     ? confined(untrusted)
-                    : files().validate(login.ssh(terminal().environment())::check);
-            warnings.forEach(warning -> terminal().err().println(terminal().shown("warning: " + warning)));
+                    : coded(ErrorCode.INVALID_DEFINITION, files().validate(login.ssh(terminal().environment())::check));
+            for (var it : warnings) {
+                terminal().err().println(terminal().shown("warning: " + (untrusted != null ? it : it.problem())));
+            }
             result("The definition is valid.", Map.of("outcome", "valid", "problems", warnings));
         }
         return Main.DONE;

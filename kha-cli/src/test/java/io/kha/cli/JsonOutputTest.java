@@ -128,8 +128,10 @@ class JsonOutputTest {
         kha(0, "init", "file", "problems");
         Files.writeString(folder.resolve("cluster.yaml"), "name: [");
         fails("validate", "error", ErrorCode.INVALID_DEFINITION);
+        var unset = "{kubeadm: {encryptionKeys: [{env: KHA_UNSET}]}, " + DEFINITION.substring(1);
+        Files.writeString(folder.resolve("cluster.yaml"), unset);
+        kha(0, "validate", "outcome", "problems/0/code");
         Files.writeString(folder.resolve("cluster.yaml"), DEFINITION);
-        kha(0, "validate", "outcome", "problems");
         kha(0, "validate --print", "definition");
         kha(0, "host-keys --simulated-in ./", "unknown");
         kha(0, "simulate --off 10.0.0.11 --simulated-in ./", "off/0", "on");

@@ -46,9 +46,18 @@ public class TransportException extends KhaException {
 
     /** Creates an exception about the host of this name, with a cause. */
     public TransportException(Kind kind, String host, String message, Throwable cause) {
-        super(codeOf(kind, host), host + ": " + message, cause);
+        super(behind(codeOf(kind, host), cause), host + ": " + message, cause);
         this.kind = kind;
         this.host = host;
+    }
+
+    /** No retry reaches the API if the reason is lasting, such as an sshd that forbids forwarding. */
+    private static ErrorCode behind(ErrorCode own, Throwable cause) {
+        var code = own;
+        for (var each = cause; each != null && code.retryable(); each = each.getCause()) {
+            code = Diagnostics.code(each, own);
+        }
+        return own.equals(ErrorCode.API_UNAVAILABLE) && !code.retryable() ? code : own;
     }
 
     private static ErrorCode codeOf(Kind kind, String host) {
@@ -58,7 +67,7 @@ public class TransportException extends KhaException {
             case TIMEOUT -> api ? ErrorCode.API_UNAVAILABLE : ErrorCode.HOST_TIMEOUT;
             case HOST_KEY -> api ? ErrorCode.CERTIFICATE_PROBLEM : ErrorCode.HOST_KEY;
             case AUTHENTICATION -> api ? ErrorCode.API_REJECTED : ErrorCode.AUTHENTICATION_FAILED;
-            case REFUSED -> ErrorCode.HOST_REFUSED;
+            case REFUSED -> api ? ErrorCode.API_REJECTED : ErrorCode.HOST_REFUSED;
             case HELD -> ErrorCode.LOCKED;
             case BUSY -> ErrorCode.HOST_BUSY;
             case PROTOCOL -> ErrorCode.PROTOCOL_ERROR;

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Access;
 import io.kha.Backup;
@@ -13,6 +16,7 @@ import io.kha.Bundle;
 import io.kha.Cancellation;
 import io.kha.Cluster;
 import io.kha.Definition;
+import io.kha.Diagnostic;
 import io.kha.DownloadReport;
 import io.kha.Drill;
 import io.kha.DrillReport;
@@ -38,6 +42,8 @@ import io.kha.Secret;
 import io.kha.UnfinishedWork;
 import io.kha.Version;
 import io.kha.internal.bundle.Index;
+import io.kha.internal.handover.Serving;
+import io.kha.internal.progress.Downloading;
 import io.kha.step.Recipe;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -109,7 +115,7 @@ class JsonFormsTest {
         ofDrill.setAccessible(true);
         all.add(ofDrill.invoke(null, Simulated.cluster(), (Consumer<Object>) options -> {}));
         var warnings = List.of(Problem.warning("images", "some are unknown", "name them"));
-        all.add(constructed(DownloadReport.class, List.of("kubeadm"), List.of(), warnings));
+        all.add(constructed(DownloadReport.class, List.of("kubeadm"), List.of(), List.of(Diagnostic.of(ErrorCode.ADDON_PROBLEM, warnings.get(0)))));
         var index = new Index(cluster.kubernetes(), List.of(), List.of(), List.of(), Map.of(), warnings);
         all.add(constructed(Bundle.class, folder, index));
         addWithParts(all, Collections.newSetFromMap(new IdentityHashMap<>()));
@@ -270,6 +276,69 @@ class JsonFormsTest {
                 {"cluster": "prod", "run": "1", "time": "1970-01-01T00:00:00Z", "took": 1.234567891, "event":
                  {"type": "warned", "host": "m1", "step": "backup", "what": "an alarm", "text": "m1: backup: WARNING: an alarm"}}
                 """), JSON.valueToTree(madeUp().get(0)));
+    }
+
+    @Test
+    void aDrillHasMillisecondsAndCodes() {
+        var at = Instant.EPOCH;
+        var took = Duration.ofNanos(1_234_567_891);
+        var json = JSON.valueToTree(DrillReport.of("prod", at, at.plusSeconds(9), it -> it.request(at, took, true)
+                .request(at.plus(took), took, true)
+                .writes(2, 1)
+                .act("etcd", at, at.plusSeconds(9), act -> act.failover("m1", at, "m2", took)
+                        .stopped("m2", at)
+                        .problem("nobody took over"))));
+        Stream.of("/p99", "/longestOutage", "/acts/0/longestOutage", "/acts/0/slowest", "/acts/0/failovers/0/after")
+                .forEach(key -> assertEquals("1.234", json.at(key).asText(), key));
+        assertTrue(json.at("/acts/0/failovers/1/after").isNull());
+        assertEquals(List.of("etcd-problem", "control-plane-problem"), json.findValuesAsText("code"));
+    }
+
+    public static final class Audited implements Event {
+        @JsonProperty("machine")
+        @Override
+        public String host() {
+            return "m1";
+        }
+
+        @Override
+        public String step() {
+            return "";
+        }
+    }
+
+    record LoggedIn(String host, String step, @JsonIgnore String password) implements Event {}
+
+    @JsonIgnoreProperties("token")
+    public static final class QuotaException extends KhaException {
+        private static final long serialVersionUID = 1L;
+        public final String token = PASSWORD;
+
+        QuotaException() {
+            super("too many hosts", new IllegalStateException(PASSWORD));
+        }
+
+        public int getLimit() {
+            return 3;
+        }
+
+        @JsonIgnore
+        public String getPassword() {
+            return PASSWORD;
+        }
+    }
+
+    @Test
+    void aProgramsOwnTypesKeepTheirPropertiesAndHideWhatTheyHid() throws Exception {
+        for (var jackson : Jackson.both()) {
+            assertEquals("{\"machine\":\"m1\"}", jackson.write(new Audited()));
+            assertEquals("{\"host\":\"m1\",\"step\":\"s\"}", jackson.write(new LoggedIn("m1", "s", PASSWORD)));
+            var error = jackson.write(new QuotaException());
+            assertTrue(error.contains("\"limit\":3") && error.contains("retryable") && !error.contains(PASSWORD), error);
+            for (var internal : List.<Event>of(new Downloading("kubeadm"), new Serving("m1", "s"))) {
+                assertEquals(internal.toJson(), jackson.write(internal));
+            }
+        }
     }
 
     record Own(String host, String step, String text, ErrorCode code, Version version) implements Event {}

@@ -173,6 +173,13 @@ class DeepVerificationTest {
     }
 
     @Test
+    void anOverloadedApiIsWorthARetry() {
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().endsWith("/pods"), Fault.exit(1, "HTTP 503: busy"));
+        assertEquals(ErrorCode.API_UNAVAILABLE, finds("deep/pods").diagnostics().get(0).code());
+    }
+
+    @Test
     void noPodStartsInAnotherCluster() {
         fleet.host("m1").write("/var/lib/kha/cluster", "other\n");
         assertEquals(

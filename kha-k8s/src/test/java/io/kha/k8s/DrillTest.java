@@ -12,6 +12,7 @@ import io.kha.Drill;
 import io.kha.DrillAct;
 import io.kha.DrillReport;
 import io.kha.Endpoint;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -81,6 +82,7 @@ class DrillTest {
         assertTrue(fleet.clock().instant().isBefore(began.plusSeconds(2)));
         assertFalse(report.passed());
         assertTrue(report.toString().contains("cancelled"), report::toString);
+        assertEquals(ErrorCode.CANCELLED, assertThrows(KhaException.class, report::orThrow).code());
         assertTrue(kha.verify(cluster).healthy());
     }
 

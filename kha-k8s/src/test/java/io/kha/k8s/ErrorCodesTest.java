@@ -14,6 +14,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
 import io.kha.ErrorCode;
+import io.kha.Event;
 import io.kha.Finding;
 import io.kha.Gate;
 import io.kha.Host;
@@ -51,6 +52,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -191,6 +193,27 @@ class ErrorCodesTest extends WithSeededHosts {
         running(c -> {});
         fleet.failAt(point -> point.op() instanceof Op.Api, Fault.exit(1, "HTTP " + status + ": no"));
         thrown(ErrorCode.of(id), () -> kha.joinCommand(cluster, Duration.ofHours(1)));
+    }
+
+    @Test
+    void aRunThatIsTakenOverIsNotRetried() {
+        running(c -> {});
+        var taken = new AtomicBoolean();
+        var outcome = kha.apply(planWith(c -> c.kubernetes("1.36.2")), event -> {
+            if (event instanceof Event.Proven && !taken.getAndSet(true)) {
+                try (var other = Kha.over(fleet)) {
+                    other.takeOver(cluster);
+                }
+            }
+        });
+        assertFalse(thrown(ErrorCode.TAKEN_OVER, outcome::orThrow).retryable());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"137, wait-timed-out", "256, taken-over"})
+    void aWaitThatFails(int exit, String id) {
+        fleet.failAlways(point -> point.op() instanceof Op.Await, Fault.exit(exit, "no"));
+        thrown(ErrorCode.of(id), kha.apply(kha.plan(cluster))::orThrow);
     }
 
     @Test

@@ -109,7 +109,9 @@ class RehearsalTest {
         var bytes = backedUp();
         says("cut off", rehearse(Arrays.copyOf(bytes, bytes.length / 2)).failures());
         cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("B".repeat(42) + "A="))));
-        says("lacks a key", rehearse(bytes).failures());
+        var keyless = rehearse(bytes);
+        says("lacks a key", keyless.failures());
+        says("backup-problem: the definition lacks a key", keyless.diagnostics());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.kha.internal.bundle;
 
 import io.kha.Chart;
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.DownloadFailedException;
 import io.kha.Downloads;
 import io.kha.ErrorCode;
@@ -25,6 +26,7 @@ import io.kha.internal.releases.ReleaseFile;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.net.URI;
@@ -50,9 +52,8 @@ public final class Gathering {
     final ImageCache registries;
     final DownloadedPrograms programs;
 
-    final List<String> problems = new ArrayList<>();
-    private final List<KhaException> passing = new ArrayList<>();
-    final List<Problem> warnings = new ArrayList<>();
+    final List<KhaException> problems = new ArrayList<>();
+    final List<Diagnostic> warnings = new ArrayList<>();
     final Set<Entry> entries = new LinkedHashSet<>();
     private final Map<String, Path> files = new HashMap<>();
 
@@ -134,11 +135,12 @@ public final class Gathering {
         wishes.images().forEach(name -> image(name, false));
         attempt(this::charts);
         if (NetworkChart.hasInstallation(cluster.network()) && wishes.images().isEmpty()) {
-            warnings.add(Problem.warning(
+            warn(
+                    ErrorCode.ADDON_PROBLEM,
                     "network",
                     "Calico's operator starts images that its manifests do not name",
                     "add them with " + Remedy.BUNDLE_IMAGE.in(cluster) + ", or give the network as "
-                            + Remedy.NETWORK_CALICO.in(cluster)));
+                            + Remedy.NETWORK_CALICO.in(cluster));
         }
         for (var image : images.keySet()) {
             if (needs.wants(image)) {
@@ -164,28 +166,31 @@ public final class Gathering {
                         List.copyOf(entries),
                         needs.leftOut(),
                         NeededPackages.byFamily(cluster),
-                        warnings),
+                        Diagnostics.problems(warnings)),
                 files);
     }
 
+    /** A retry helps only if all problems can pass. */
     private void requireNoProblems() {
-        try {
-            Problems.requireNone(ErrorCode.DOWNLOAD_REFUSED, "no bundle was written", problems);
-        } catch (KhaException e) {
-            throw passing.size() < problems.size()
-                    ? e
-                    : new DownloadFailedException(String.valueOf(e.getMessage()), passing.get(0));
+        if (!problems.isEmpty()) {
+            var message = Problems.listed("no bundle was written", Problems.messages(problems));
+            throw problems.stream()
+                    .filter(it -> !it.retryable())
+                    .findFirst()
+                    .map(lasting -> lasting.code().exception(message))
+                    .orElseGet(() -> new DownloadFailedException(message, problems.get(0)));
         }
+    }
+
+    void warn(ErrorCode code, String where, String what, String remedy) {
+        warnings.add(Diagnostic.of(code, Problem.warning(where, what, remedy)));
     }
 
     void attempt(Part part) throws IOException, InterruptedException {
         try {
             part.get();
         } catch (KhaException e) {
-            if (e.retryable()) {
-                passing.add(e);
-            }
-            problems.add(String.valueOf(e.getMessage()));
+            problems.add(e);
         }
     }
 
@@ -207,7 +212,7 @@ public final class Gathering {
         try {
             images.merge(Needs.full(name), alwaysPulled, Boolean::logicalOr);
         } catch (KhaException e) {
-            problems.add(String.valueOf(e.getMessage()));
+            problems.add(e);
         }
     }
 
@@ -236,10 +241,10 @@ public final class Gathering {
         wishes.images().forEach(name -> known.add(Needs.full(name)));
         var lacking = needs.lackingForKubeadm(known);
         if (!lacking.isEmpty()) {
-            problems.add("only kubeadm knows the full names of the images " + String.join(", ", lacking)
+            problems.add(ErrorCode.MISSING_DEPENDENCY.exception("only kubeadm knows the full names of the images " + String.join(", ", lacking)
                     + ", and it does not run on this machine: run kha on Linux with the hosts' processor, or add the"
                     + " images that `kubeadm config images list --kubernetes-version v" + cluster.kubernetes()
-                    + "` prints there, with " + Remedy.BUNDLE_IMAGE.in(cluster));
+                    + "` prints there, with " + Remedy.BUNDLE_IMAGE.in(cluster)));
         }
         image(pause(Release.of(cluster)), false);
     }
@@ -257,10 +262,11 @@ public final class Gathering {
                 pull(image);
             }
         } catch (KhaException e) {
-            warnings.add(Problem.warning(
+            warn(
+                    e.code(),
                     image,
                     "hosts that are upgraded go on using this image, which could not be pulled",
-                    "for an upgrade, make sure that they still have it"));
+                    "for an upgrade, make sure that they still have it");
         }
     }
 
@@ -284,11 +290,12 @@ public final class Gathering {
     private void chart(Chart chart, Optional<LocalHelm> helm) throws IOException, InterruptedException {
         var where = "chart " + chart.name();
         if (helm.isEmpty()) {
-            warnings.add(Problem.warning(
+            warn(
+                    ErrorCode.ADDON_PROBLEM,
                     where,
                     "its images are not known, because the Helm for the masters does not run on this machine",
                     "name a Helm with " + Remedy.BUNDLE_HELM.in(cluster) + ", or add the images with "
-                            + Remedy.BUNDLE_IMAGE.in(cluster)));
+                            + Remedy.BUNDLE_IMAGE.in(cluster));
             return;
         }
         var released = Artifacts.charts(cluster).get(chart.name());
@@ -302,11 +309,12 @@ public final class Gathering {
         try {
             helm.get().images(chart, path, cluster).forEach(this::image);
         } catch (KhaException e) {
-            warnings.add(Problem.warning(
+            warn(
+                    e.code(),
                     where,
                     "its images are not known, because `helm template` fails (" + e.getMessage() + ")",
                     "correct the values; or, if the chart needs a cluster, add its images with "
-                            + Remedy.BUNDLE_IMAGE.in(cluster)));
+                            + Remedy.BUNDLE_IMAGE.in(cluster));
         }
     }
 
@@ -320,10 +328,11 @@ public final class Gathering {
     private void warnOfPulls() {
         images.forEach((name, alwaysPulled) -> {
             if (alwaysPulled && !needs.isLeftOut(name)) {
-                warnings.add(Problem.warning(
+                warn(
+                        ErrorCode.ADDON_PROBLEM,
                         name,
                         "kubelets ask the registry for this image even if they have it",
-                        "set imagePullPolicy: IfNotPresent in its manifest, or in its chart's values"));
+                        "set imagePullPolicy: IfNotPresent in its manifest, or in its chart's values");
             }
         });
     }

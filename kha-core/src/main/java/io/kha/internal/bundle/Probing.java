@@ -1,14 +1,15 @@
 package io.kha.internal.bundle;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.Problem;
 import io.kha.internal.download.Watcher;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.inventory.ReleaseSites;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.ReleaseFile;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ public final class Probing {
     private final List<String> found = new ArrayList<>();
 
     /** What can be had, and what cannot. */
-    public record Probed(List<String> found, List<String> failures, List<Problem> warnings) {}
+    public record Probed(List<String> found, List<String> failures, List<Diagnostic> diagnostics) {}
 
     /**
      * Asks nothing yet.
@@ -48,10 +49,11 @@ public final class Probing {
         // The query of a manifest's URL may have a token.
         gathering.entries.forEach(
                 entry -> found.add(entry.kind() + " " + entry.name().replaceFirst("\\?.*", "")));
+        var errors = gathering.problems.stream().flatMap(it -> it.diagnostics().stream());
         return new Probed(
                 found.stream().map(Shown::visible).toList(),
-                gathering.problems.stream().distinct().toList(),
-                List.copyOf(gathering.warnings));
+                Problems.messages(gathering.problems),
+                Lists.concat(errors.distinct().toList(), gathering.warnings));
     }
 
     private void program(ReleaseFile file) throws IOException, InterruptedException {
@@ -92,10 +94,11 @@ public final class Probing {
             listed = afresh.listed(file);
         } catch (KhaException e) {
             if (!failed) { // or the file's own failure says it all
-                gathering.warnings.add(Problem.warning(
+                gathering.warn(
+                        e.code(),
                         file.toString(),
                         "its pinned digest was not compared with the checksum file (" + e.getMessage() + ")",
-                        "a build does not need that file"));
+                        "a build does not need that file");
             }
             return;
         }
@@ -104,13 +107,14 @@ public final class Probing {
         }
         var what = "the checksum file has the SHA-256 " + listed + " for " + file.id() + ", but ";
         if (file.downloads().digests().containsKey(file.id())) {
-            gathering.warnings.add(Problem.warning(
+            gathering.warn(
+                    ErrorCode.CHECKSUM_MISMATCH,
                     "downloads.digests",
                     what + "the definition has " + pinned,
-                    "correct the digest, unless the file is a build of your own"));
+                    "correct the digest, unless the file is a build of your own");
         } else {
-            gathering.problems.add(what + "kha has pinned " + pinned + ": check that the server has the original"
-                    + " files; if it is the project's own site, report this to kha's authors");
+            gathering.problems.add(ErrorCode.CHECKSUM_MISMATCH.exception(what + "kha has pinned " + pinned + ": check that the server has the original"
+                    + " files; if it is the project's own site, report this to kha's authors"));
         }
     }
 

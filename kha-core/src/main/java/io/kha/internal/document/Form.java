@@ -1,6 +1,8 @@
 package io.kha.internal.document;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,18 @@ final class Form<T> {
             parts.add((it, json) -> EMPTY.forEach(empty -> json.remove(name, empty)));
         }
         return this;
+    }
+
+    /** Cuts these durations to milliseconds. */
+    Form<T> inMillis(String... names) {
+        for (var name : names) {
+            parts.add((it, json) -> json.computeIfPresent(name, (key, time) -> cut(time)));
+        }
+        return this;
+    }
+
+    private static Object cut(Object time) {
+        return time instanceof Optional<?> some ? some.map(Form::cut) : ((Duration) time).truncatedTo(ChronoUnit.MILLIS);
     }
 
     /** Does nothing for a value of another type. */

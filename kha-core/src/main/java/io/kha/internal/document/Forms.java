@@ -36,6 +36,7 @@ import io.kha.Version;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.JsonTrees;
 import io.kha.transport.TransportException;
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -111,12 +112,14 @@ public final class Forms {
             new Form<>(DrillReport.class)
                     .key("format", it -> 1)
                     .keys("cluster", "began", "ended", "passed", "requests", "failedRequests", "p99", "longestOutage")
-                    .keys("writes", "lostWrites", "acts", "skipped", "health", "problems")
+                    .keys("writes", "lostWrites", "acts", "skipped", "health", "problems", "diagnostics")
+                    .inMillis("p99", "longestOutage")
                     .optional("health"),
             new Form<>(DrillAct.class)
                     .keys("part", "began", "ended", "longestOutage", "slowest", "failedRequests")
-                    .keys("problem", "failovers"),
-            new Form<>(Failover.class).keys("from", "at", "to", "after"),
+                    .keys("problem", "failovers")
+                    .inMillis("longestOutage", "slowest"),
+            new Form<>(Failover.class).keys("from", "at", "to", "after").inMillis("after"),
             new Form<>(Loss.class).keys("kind", "host", "name", "step", "what"),
             new Form<>(Highlight.class)
                     .keys("kind", "subject", "before", "after", "hosts")
@@ -128,11 +131,11 @@ public final class Forms {
                     .key("name", it -> it.master().name() + ":" + it.name())
                     .keys("taken", "master", "before", "byTimer"),
             new Form<>(Rehearsal.class)
-                    .keys("passed")
+                    .keys("passed", "diagnostics")
                     .key("seconds", it -> it.took().toSeconds())
                     .key("ageSeconds", it -> it.age().map(Duration::toSeconds))
                     .optional("host", "taken", "ageSeconds"),
-            new Form<>(DownloadReport.class).keys("passed", "found", "failures", "warnings"),
+            new Form<>(DownloadReport.class).keys("passed", "found", "failures", "warnings", "diagnostics"),
             new Form<>(JoinCommand.class).keys("text", "ends"),
             new Form<>(Cluster.class).keys("name", "kubernetes", "masters", "workers", "etcdMembers", "warnings"));
 
@@ -150,7 +153,27 @@ public final class Forms {
                     .forEach(accessor -> json.put(accessor.getName(), Form.call(accessor, value)));
         }
         ALL.forEach(form -> form.write(value, json));
-        return plainValues(json);
+        var plain = plainValues(json);
+        if (value instanceof KhaException) {
+            addProperties(value, plain);
+        }
+        return plain;
+    }
+
+    /** A program's own subclass keeps the properties that Jackson finds in it. Their values are left to the program's mapper. */
+    private static void addProperties(Object exception, Map<String, @Nullable Object> json) {
+        var config = JsonTrees.JSON.getSerializationConfig();
+        var bean = config.introspect(config.constructType(exception.getClass()));
+        var ignored = config.getDefaultPropertyIgnorals(exception.getClass(), bean.getClassInfo());
+        for (var property : bean.findProperties()) {
+            var accessor = property.getAccessor();
+            if (accessor != null
+                    && !accessor.getDeclaringClass().isAssignableFrom(TransportException.class)
+                    && !ignored.findIgnoredForSerialization().contains(property.getName())
+                    && ((AccessibleObject) accessor.getMember()).trySetAccessible()) {
+                json.put(property.getName(), accessor.getValue(exception));
+            }
+        }
     }
 
     public static String indented(JsonDocument value) {

@@ -16,13 +16,15 @@ import io.kha.Report;
 import io.kha.internal.document.DrillText;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -45,7 +47,7 @@ public final class DrillRun {
     private final Consumer<String> listener;
     private final Cancellation cancellation;
     private final Switches switches;
-    private final Set<String> problems = new LinkedHashSet<>();
+    private final Map<String, ErrorCode> problems = new LinkedHashMap<>();
     private final List<ClusterStatus> leaders = new ArrayList<>();
     private List<String> holdersBefore = List.of();
     private boolean healthy = true;
@@ -92,7 +94,7 @@ public final class DrillRun {
         try {
             for (var part : drill.parts()) {
                 if (cancellation.isCancelled()) {
-                    problems.add("the drill was cancelled before the part " + part);
+                    problems.put("the drill was cancelled before the part " + part, ErrorCode.CANCELLED);
                     break;
                 }
                 acts.add(act(part, users));
@@ -102,9 +104,9 @@ public final class DrillRun {
             }
         } finally {
             try {
-                problems.addAll(switches.putBack());
+                problems.putAll(switches.putBack());
             } finally {
-                problems.add(users.end());
+                problems.put(users.end(), ErrorCode.API_UNAVAILABLE);
             }
         }
         problems.remove("");
@@ -113,7 +115,7 @@ public final class DrillRun {
             leaders.forEach(report::leaders);
             users.sent().forEach(r -> report.request(r.at(), r.took(), r.answered()));
             report.writes(users.counter().confirmed(), users.counter().lost());
-            problems.forEach(report::problem);
+            problems.forEach((what, code) -> report.problem(code, what));
             health.ifPresent(report::health);
             drill.parts().stream().skip(acts.size()).forEach(part -> report.skipped(part, "the drill ended before it"));
             drill.skipped().forEach(report::skipped);
@@ -133,9 +135,9 @@ public final class DrillRun {
         try {
             stop(part, Stoppable.of(part, drill.cluster()), users, events);
         } catch (KhaException e) {
-            events.add(act -> act.problem(String.valueOf(e.getMessage())));
+            events.add(act -> act.problem(e.code(), String.valueOf(e.getMessage())));
         } finally {
-            switches.putBack().forEach(failure -> events.add(act -> act.problem(failure)));
+            switches.putBack().forEach((failure, code) -> events.add(act -> act.problem(code, failure)));
         }
         listener.accept(part + ": put back");
         var recovery = part.equals(Drill.HOST) ? BOOT : RECOVERY;
@@ -147,10 +149,13 @@ public final class DrillRun {
                 })
                 .isPresent();
         if (!healthy && cancellation.isCancelled()) {
-            events.add(act -> act.problem("the drill was cancelled before the cluster was seen healthy again"));
+            events.add(act -> act.problem(
+                    ErrorCode.CANCELLED, "the drill was cancelled before the cluster was seen healthy again"));
         } else if (!healthy) {
-            var findings = errors(target.verify()).map(Finding::toString).collect(Collectors.joining("; "));
-            events.add(act -> act.problem("the cluster is not healthy " + recovery.toMinutes()
+            var last = target.verify();
+            var code = last.healthy() ? ErrorCode.WAIT_TIMED_OUT : Diagnostics.code(last.diagnostics());
+            var findings = errors(last).map(Finding::toString).collect(Collectors.joining("; "));
+            events.add(act -> act.problem(code, "the cluster is not healthy " + recovery.toMinutes()
                     + " minutes after everything was put back, so the drill ended here: " + findings));
         }
         var ended = target.now();
@@ -251,7 +256,7 @@ public final class DrillRun {
                 .toList();
         if (holders.size() > 1
                 && holders.equals(holdersBefore)) { // hosts do not answer at the same moment: one reading may show both
-            problems.add("several hosts had the VIP at once: " + String.join(", ", holders));
+            problems.put("several hosts had the VIP at once: " + String.join(", ", holders), ErrorCode.NETWORK_PROBLEM);
         }
         holdersBefore = holders;
         return now.leader(component).host();

@@ -14,6 +14,7 @@ import io.kha.transport.TransportException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,8 +85,8 @@ final class Switches {
     }
 
     /** Puts back all that is stopped, the last first. Returns what has failed, a sentence each. */
-    List<String> putBack() throws InterruptedException {
-        var failures = new ArrayList<String>();
+    Map<String, ErrorCode> putBack() throws InterruptedException {
+        var failures = new LinkedHashMap<String, ErrorCode>();
         while (!stopped.isEmpty()) {
             var last = stopped.get(stopped.size() - 1);
             var host = last.host();
@@ -96,12 +97,13 @@ final class Switches {
                     target.execute(host, PROGRAM_FILE, run("end", last.what()));
                 }
             } catch (KhaException e) {
-                failures.add(
+                failures.put(
                         last.what().kind().equals("host")
                                 ? String.valueOf(e.getMessage())
                                 : host.name() + " could not be told to start "
                                         + last.what().name() + " again, and does so by itself soon: "
-                                        + e.getMessage());
+                                        + e.getMessage(),
+                        e.code());
             }
             stopped.remove(stopped.size() - 1); // after an interrupt, the next call tries it again
         }

@@ -88,7 +88,7 @@ final class FirstFailure {
         var remedy = fenced
                 ? "wait until the run that has taken over this host has ended, then plan again"
                 : Remedies.of(op, result, cause, wording);
-        var code = fenced ? ErrorCode.TAKEN_OVER : Remedies.code(op, result, cause);
+        var code = Remedies.code(op, result, cause);
         of(code, node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);
     }
 

@@ -5,6 +5,7 @@ import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.internal.step.Reboot;
+import io.kha.internal.step.Refusal;
 import io.kha.transport.TransportException;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +60,9 @@ final class Recovery {
     void unanswered(Host host, StepBatch batch, TransportException trouble) {
         if (Leases.isHeld(trouble)) {
             idle.accept(host);
-            failure.of(Leases.held(host, trouble, cluster));
+            var held = Leases.held(host, trouble, cluster);
+            // This run had the lock. A retry would work against whoever has stopped it.
+            failure.of(held.code().equals(ErrorCode.LOCKED) ? Refusal.of(ErrorCode.TAKEN_OVER, held.failure()) : held);
             return;
         }
         if (Reboot.is(batch.ops.get(batch.current()))

@@ -27,9 +27,6 @@ public final class Remedies {
     /** What the API answers to an eviction. */
     private static final String PDB_REFUSES = "would violate the pod's disruption budget";
 
-    /** How connections to the API report its status. */
-    private static final Pattern HTTP_STATUS = Pattern.compile("HTTP (\\d{3})");
-
     /** What kubeadm says when it has waited in vain, which names no cause. */
     private static final Pattern GAVE_UP =
             Pattern.compile("is not healthy after|timed out waiting for|did not change after");
@@ -90,16 +87,13 @@ public final class Remedies {
                         + " `systemctl is-active " + cause.running() + "` says inactive on the host" + AGAIN;
     }
 
+    /** kubectl has one exit status for all failures of a drain, so only its output tells of a PDB. */
     static ErrorCode code(Op op, OpResult result, Cause cause) {
         if ((result.err() + result.out()).contains(PDB_REFUSES)) {
             return ErrorCode.DRAIN_BLOCKED;
         }
-        if (op instanceof Op.Api) {
-            var status = HTTP_STATUS.matcher(result.err());
-            return status.lookingAt() ? ErrorCodes.ofStatus(Integer.parseInt(status.group(1))) : ErrorCode.API_REJECTED;
-        }
-        boolean waited = op instanceof Op.Await || (op instanceof Op.AwaitCondition && result.exit() == 137);
-        return waited && !cause.sure() ? ErrorCode.WAIT_TIMED_OUT : ErrorCode.OPERATION_FAILED;
+        var code = ErrorCodes.ofFailed(op, result);
+        return cause.sure() && code.equals(ErrorCode.WAIT_TIMED_OUT) ? ErrorCode.OPERATION_FAILED : code;
     }
 
     /** What to do about a cause from a log. */

@@ -191,12 +191,11 @@ final class Survey {
         var configs = kubeconfigs();
         if (provider == null || configs.isEmpty()) {
             return () -> {
-                throw new TransportException(
-                        TransportException.Kind.UNREACHABLE,
-                        host.name(),
-                        provider == null
-                                ? "no Kubernetes API client found: add the module kha-k8s"
-                                : "no master has " + ADMIN.path());
+                var why = provider == null
+                        ? "no Kubernetes API client found: add the module kha-k8s"
+                        : "no master has " + ADMIN.path();
+                var cause = (provider == null ? ErrorCode.MISSING_DEPENDENCY : ErrorCode.API_UNAVAILABLE).exception(why);
+                throw new TransportException(TransportException.Kind.UNREACHABLE, host.name(), why, cause);
             };
         }
         return connections.onApi(new ApiAccess(cluster, provider, configs), batch, watch);

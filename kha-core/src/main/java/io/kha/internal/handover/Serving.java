@@ -1,9 +1,10 @@
 package io.kha.internal.handover;
 
 import io.kha.Event;
+import io.kha.JsonDocument;
 
 /** The first host of a run has started its server. The plan does not show that, so the progress does. */
-public record Serving(String host, String step) implements Event {
+public record Serving(String host, String step) implements JsonDocument, Event {
     @Override
     public String toString() {
         return host + ": " + step

@@ -2,7 +2,6 @@ package io.kha.internal.operations;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.Workloads;
@@ -118,7 +117,7 @@ public record ProbeObjects(Connection api, String run) {
                 .results()
                 .get(0);
         if (!result.ok()) {
-            throw ErrorCode.API_REJECTED.exception(op.describe() + ": " + result.err());
+            throw ErrorCodes.ofFailed(op, result).exception(op.describe() + ": " + result.err());
         }
     }
 }

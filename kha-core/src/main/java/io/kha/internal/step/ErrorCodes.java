@@ -9,6 +9,8 @@ import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
+import io.kha.transport.OpResult;
 import io.kha.transport.Read;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,12 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The codes of what kha's steps and checks report. Each has a usual one in the resource {@code codes.properties}. */
 public final class ErrorCodes {
     private static final Map<String, ErrorCode> USUAL = read();
+
+    /** The form that {@link OpResult#err()} prescribes. */
+    private static final Pattern HTTP_STATUS = Pattern.compile("HTTP (\\d{3})");
 
     private ErrorCodes() {}
 
@@ -36,6 +42,18 @@ public final class ErrorCodes {
     /** For an HTTP status of the API that is an error; 0 stands for no answer. */
     public static ErrorCode ofStatus(int status) {
         return status == 0 || status == 429 || status >= 500 ? ErrorCode.API_UNAVAILABLE : ErrorCode.API_REJECTED;
+    }
+
+    public static ErrorCode ofFailed(Op op, OpResult result) {
+        if (result.exit() == OpResult.FENCED) {
+            return ErrorCode.TAKEN_OVER;
+        }
+        if (op instanceof Op.Api) {
+            var status = HTTP_STATUS.matcher(result.err());
+            return status.lookingAt() ? ofStatus(Integer.parseInt(status.group(1))) : ErrorCode.API_REJECTED;
+        }
+        boolean waited = op instanceof Op.Await || (op instanceof Op.AwaitCondition && result.exit() == 137);
+        return waited ? ErrorCode.WAIT_TIMED_OUT : ErrorCode.OPERATION_FAILED;
     }
 
     /** For a read that the API has answered with an error. */

@@ -198,7 +198,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                         : of(source, bytes, "");
             }
         } catch (IOException | IllegalArgumentException e) {
-            var code = e.getCause() instanceof CertificateException
+            var code = e instanceof IllegalArgumentException || e.getCause() instanceof CertificateException
                     ? ErrorCode.DOWNLOAD_REFUSED
                     : ErrorCode.DOWNLOAD_FAILED;
             return new GivenManifest(

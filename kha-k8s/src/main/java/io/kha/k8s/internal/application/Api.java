@@ -83,7 +83,7 @@ public final class Api {
                 ? new Wait(reach).carryOut(await, Watch.NONE)
                 : new Change(reach).carryOut((Op.Api) op, () -> {}));
         if (!result.ok()) {
-            throw ErrorCode.API_REJECTED.exception("cannot " + op.describe() + ": " + result.err());
+            throw ErrorCodes.ofFailed(op, result).exception("cannot " + op.describe() + ": " + result.err());
         }
     }
 
