@@ -11,6 +11,7 @@ import io.kha.Finding;
 import io.kha.Plan;
 import io.kha.Progress;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -62,12 +63,14 @@ class UndoneRestoreTest extends OnTheLab {
         create("later");
 
         var cancellation = Cancellation.create();
+        var running = new HashSet<>(masters());
         kha.apply(
                 kha.restore(small, backup),
                 event -> {
                     if (event instanceof Event.Proven
                             && event.step().equals("restore/stopped")
-                            && masters().contains(event.host())) {
+                            && running.remove(event.host())
+                            && running.isEmpty()) {
                         cancellation.cancel();
                     }
                 },

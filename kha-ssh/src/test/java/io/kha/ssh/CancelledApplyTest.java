@@ -25,6 +25,7 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.CommandTransport;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.Transport;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -68,8 +70,8 @@ class CancelledApplyTest extends WithSshd {
         Files.createDirectories(folder.resolve("lib"));
         Files.createDirectories(folder.resolve("bin"));
         program("sync", ":");
-        program("systemd-run", "for run; do :; done; setsid flock unit sh \"$run\" >/dev/null 2>&1 &");
-        program("systemctl", "flock -n unit echo ActiveState=inactive || echo ActiveState=active");
+        program("systemd-run", "for run; do :; done; d=${run%/*}; setsid flock kha-${d##*/}.service sh \"$run\" >/dev/null 2>&1 &");
+        program("systemctl", "for u; do :; done; flock -n $u echo ActiveState=inactive || echo ActiveState=active");
         program(
                 "login",
                 "cd " + folder + " && mount --bind lib /var/lib && mount --bind bin /usr/local/sbin"
@@ -99,12 +101,12 @@ class CancelledApplyTest extends WithSshd {
         return new Op.Await("go", List.of("sh", "-c", "touch done; test -e go"), LONG, Duration.ofMillis(200));
     }
 
-    private Kha kha(Op op) {
-        var step = new Work(op, Read.file(folder + "/last"));
+    private Kha kha(Op... ops) {
+        var step = new Work(List.of(ops), Read.file(folder + "/last"));
         return Kha.over(transport, o -> o.recipe(Recipe.of(List.of(Placement.on(Cluster::hosts, step)))));
     }
 
-    private record Work(Op op, Read.File last) implements Step {
+    private record Work(List<Op> ops, Read.File last) implements Step {
         @Override
         public String id() {
             return "work";
@@ -124,7 +126,10 @@ class CancelledApplyTest extends WithSshd {
         public Decision decide(Seen seen, Fleet fleet) {
             return seen.get(last).exists()
                     ? Decision.satisfied()
-                    : Decision.change("not done", op, sh(null, "echo last >>last"));
+                    : Decision.change(
+                            "not done",
+                            Stream.concat(ops.stream(), Stream.of(sh(null, "echo last >>last")))
+                                    .toList());
         }
     }
 
@@ -134,8 +139,8 @@ class CancelledApplyTest extends WithSshd {
         final FutureTask<Object> result;
         final Thread thread;
 
-        Run(Op op) {
-            var kha = kha(op);
+        Run(Op... ops) {
+            var kha = kha(ops);
             var plan = kha.plan(CLUSTER);
             result = new FutureTask<>(() -> {
                 try (kha) {
@@ -155,8 +160,8 @@ class CancelledApplyTest extends WithSshd {
         }
     }
 
-    private Run begun(Op op) throws Exception {
-        var run = new Run(op);
+    private Run begun(Op... ops) throws Exception {
+        var run = new Run(ops);
         while (!Files.exists(folder.resolve("done"))) {
             if (run.result.isDone()) {
                 throw new AssertionError(run.result.get());
@@ -217,6 +222,36 @@ class CancelledApplyTest extends WithSshd {
         }
         Thread.sleep(1000);
         finish(next, "began", "ended");
+    }
+
+    @Test
+    void a_drain_is_not_repeated_beside_the_command_that_followed_it() throws Exception {
+        var drain = sh("drain", "[ ! -e done ] || echo drained >>done");
+        var update = sh("update", WORK);
+        begun(drain, update).cancel();
+        var next = new Run(drain, update);
+        Thread.sleep(2000);
+        finish(next, "began", "ended", "drained", "began", "ended");
+    }
+
+    @Test
+    void a_service_is_not_left_stopped() throws Exception {
+        program("docker", WORK);
+        program("systemctl", "echo $1 >>done");
+        begun(
+                        Op.Exec.of(LONG, "docker", "stop", "kha-etcd"),
+                        new Op.WriteFile(folder + "/unit", "0644", "root:root", Content.of("new\n")),
+                        new Op.Unit("etcd.service", Op.Unit.Action.START))
+                .cancel();
+        Files.writeString(folder.resolve("go"), "");
+        var done = folder.resolve("done");
+        for (int i = 0; i < 200 && Files.readAllLines(done).size() < 3; i++) {
+            Thread.sleep(50);
+        }
+        Thread.sleep(500);
+        assertEquals(List.of("began", "ended", "start"), Files.readAllLines(done));
+        assertEquals("new\n", Files.readString(folder.resolve("unit")));
+        assertFalse(Files.exists(folder.resolve("last")));
     }
 
     @Test

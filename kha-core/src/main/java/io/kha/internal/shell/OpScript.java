@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ final class OpScript {
     /** Adds operations. Consecutive small files become one call. */
     void add(List<Op> ops) {
         var files = new SmallFiles();
+        int restart = -1;
         for (int at = 0; at < ops.size(); at++) {
             Op op = ops.get(at);
             if (op instanceof Op.WriteFile w && files.take(w)) {
@@ -48,10 +50,22 @@ final class OpScript {
             }
             flush(files);
             files = new SmallFiles();
+            int start = OpOrder.restart(ops, at);
+            if (start > at && restart < at) {
+                script.line("outage=next");
+            }
+            restart = Math.max(restart, start);
+            for (var later : OpOrder.mayStillRun(ops, at)) {
+                var run = Names.run(Objects.requireNonNull(later.run()));
+                script.call("behind", Integer.toString(index), run, later.intent(), Names.seconds(later.timeout()));
+            }
             if (is(op, Op.Unit.Action.RELOAD) && at + 1 < ops.size() && is(ops.get(at + 1), Op.Unit.Action.ENABLE)) {
                 call(op, null, "true"); // `systemctl enable` ends with a reload, and each takes long
             } else if (!(op instanceof Op.WriteFile w && files.take(w))) {
                 add(op);
+            }
+            if (at == restart) {
+                script.line("outage=").line("stoppable");
             }
         }
         flush(files);
@@ -178,7 +192,7 @@ final class OpScript {
         }
     }
 
-    private static List<String> systemctl(Op.Unit u) {
+    static List<String> systemctl(Op.Unit u) {
         String name = Names.unit(u.name());
         return switch (u.action()) {
             case RELOAD -> List.of("systemctl", "daemon-reload");

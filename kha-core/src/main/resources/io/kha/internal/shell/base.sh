@@ -18,12 +18,14 @@ fail() {
     exit 1
 }
 
+# Lets signals end the script. One may come as the EXIT trap begins, and an exit there skips the rest of that trap.
+stoppable() { trap 'rm -rf -- "$W" $all; exit 143' HUP INT TERM PIPE; }
+
 # Makes W, a private folder for this execution, in memory where there is such a place.
 work() {
     W= all=
     trap 'rm -rf -- "$W" $all' EXIT # all: files that are not in place yet, plain words
-    # A signal may come as the trap above begins, and an exit there skips the rest of it.
-    trap 'rm -rf -- "$W" $all; exit 143' HUP INT TERM PIPE
+    stoppable
     for b in /run /dev/shm /tmp /var/tmp; do
         W=$(mktemp -d "$b/kha.XXXXXXXXXX" 2>/dev/null) && break
     done

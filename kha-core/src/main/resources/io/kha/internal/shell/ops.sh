@@ -1,5 +1,6 @@
 # Operations. Set before: E, the epoch this writer was given. Standard input carries what the operations need, in their order.
 halt= announced=
+outage='' # `next` before an operation stops a service that a later one starts, then `begun`
 syncing
 
 # Sets now: seconds since boot, which no change of the clock moves.
@@ -67,12 +68,16 @@ received() {
     }
 }
 
+# A stopped service must come back even if kha has gone. Only a failure or another writer ends the script before that.
+persist() { [ -z "$outage" ] || trap : HUP INT TERM PIPE; }
+
 # One operation: index, seconds, what to do. Nothing is done after one that failed.
 op() {
     [ -z "$halt" ] || return 0
     i=$1 t=$2
     shift 2
     [ "$i" = "$announced" ] || sec b "$i"
+    persist
     case $1 in
     put | files | folder | remove | setting) # these say little and leave nothing running
         g=0 r=1
@@ -89,7 +94,7 @@ op() {
     *)
         : >"$W/r"
         {
-            { { fenced "$@"; echo "$r" >"$W/r"; } 2>&3 3>&- | timeout "$((t + 40))" tail -c 4096 >"$W/o" 3>&- 5>&-; } 3>&1 |
+            { { persist; fenced "$@"; echo "$r" >"$W/r"; } 2>&3 3>&- | timeout "$((t + 40))" tail -c 4096 >"$W/o" 3>&- 5>&-; } 3>&1 |
                 timeout "$((t + 40))" tail -c 4096 >"$W/e" 5>&-
         } 5>&1
         r=1
@@ -97,6 +102,7 @@ op() {
         ;;
     esac
     [ "$r" = 0 ] || halt=yes
+    outage=${outage:+begun}
     sec o "$r"
     [ ! -s "$W/o" ] || cat "$W/o"
     sec e
@@ -117,7 +123,7 @@ fenced() {
     else
         epoch='' given=''
         [ ! -e "$S/epoch" ] || read -r epoch <"$S/epoch"
-        [ ! -s "$S/lease" ] || read -r given <"$S/lease"
+        [ "$outage" = begun ] || [ ! -s "$S/lease" ] || read -r given <"$S/lease"
         if [ "$epoch $given" = "$E $E" ]; then # with docker exec, say, a script does not notice that its reader is gone
             echo 'this writer has given its lock back' >&2
             r=256
@@ -540,6 +546,20 @@ detach() {
     esac
     flock -u 9
     joined "$d" "$u"
+}
+
+# Holds an operation back while a detached command of an earlier run goes on: its index, then the command's id, digest and seconds.
+behind() {
+    d=$S/runs/$2
+    [ -z "$halt" ] && [ -e "$d/intent" ] && read -r was <"$d/intent" && [ "$was" = "$3" ] || return 0
+    clock
+    end=$((now + $4))
+    while [ ! -e "$d/result" ] && [ "$(tool systemctl show -p ActiveState -- "kha-$2.service" </dev/null)" = ActiveState=active ]; do
+        [ "$1" = "$announced" ] || sec b "$1"
+        announced=$1
+        sec t
+        sleep 1
+    done
 }
 
 # Waits for the result of a detached run: its folder, its unit

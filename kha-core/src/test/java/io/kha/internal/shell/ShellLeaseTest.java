@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.transport.Batch;
+import io.kha.transport.Content;
 import io.kha.transport.Lease;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -15,9 +16,11 @@ import io.kha.transport.TransportException.Kind;
 import io.kha.transport.Watch;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -196,6 +199,45 @@ class ShellLeaseTest {
             lease.close();
             assertEquals(OpResult.FENCED, one(c, lease.epoch(), exec("true")).exit());
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("shells")
+    void a_stopped_service_is_started_after_its_writer_has_gone(List<String> shell) throws Exception {
+        var log = folder.resolve("log");
+        var service = Files.writeString(
+                folder.resolve("service"),
+                "#!/bin/sh\ncd " + folder + "; echo $1 | tee -a log; until [ -e go ]; do sleep 0.05; done\n");
+        assertTrue(service.toFile().setExecutable(true));
+        var owner = Files.readAttributes(folder, PosixFileAttributes.class);
+        var ops = List.of(
+                exec(service.toString(), "stop", "kha-etcd"),
+                new Op.WriteFile(folder + "/unit", "0644", owner.owner() + ":" + owner.group(), Content.of("new\n")),
+                new Op.Await(
+                        "a second try",
+                        List.of("sh", "-c", "! mkdir " + folder + "/tried"),
+                        Duration.ofSeconds(20),
+                        Duration.ofMillis(50)),
+                exec(service.toString(), "restart", "etcd.service"),
+                exec(service.toString(), "stop", "next"),
+                exec(service.toString(), "start", "next"));
+        FutureTask<Reply> batch;
+        try (var c = connect(shell);
+                var lease = c.lease("alice", false)) {
+            batch = new FutureTask<>(() -> c.execute(new Batch(ops, List.of(), lease.epoch()), Watch.NONE));
+            new Thread(batch).start();
+            while (!Files.exists(log) && !batch.isDone()) {
+                Thread.sleep(20);
+            }
+        }
+        assertThrows(ExecutionException.class, batch::get);
+        Files.writeString(folder.resolve("go"), "");
+        for (int i = 0; i < 200 && Files.readAllLines(log).size() < 2; i++) {
+            Thread.sleep(50);
+        }
+        Thread.sleep(500);
+        assertEquals(List.of("stop", "restart"), Files.readAllLines(log));
+        assertEquals("new\n", Files.readString(folder.resolve("unit")));
     }
 
     @Test

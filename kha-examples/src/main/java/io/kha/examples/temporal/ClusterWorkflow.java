@@ -27,7 +27,7 @@ public interface ClusterWorkflow {
     @SignalMethod
     void approve(String planId);
 
-    /** Ends the running activity at its next safe point, and withdraws approvals, drills and upgrades that wait. */
+    /** Ends the running activity, and withdraws approvals, drills and upgrades that wait. */
     @SignalMethod
     void stop();
 

@@ -53,7 +53,7 @@ public final class FleetWorker implements AutoCloseable {
         factory.start();
     }
 
-    /** Ends running applies at their next safe point. Other workers go on with them. */
+    /** Ends running applies. Other workers go on with them. */
     @Override
     public void close() {
         try (files) {
