@@ -29,6 +29,9 @@ final class Calls {
     private static final Set<ErrorCode> STOPPED =
             Set.of(ErrorCode.CANCELLED, ErrorCode.INTERRUPTED, ErrorCode.DEADLINE_EXCEEDED);
 
+    /** These change nothing and hand out no keys, and are needed most when the masters are in doubt. */
+    private static final Set<String> REPORTS = Set.of("status", "verify", "diagnose");
+
     interface Work<T> {
         T run(Resources resources) throws InterruptedException;
     }
@@ -46,7 +49,7 @@ final class Calls {
     private final Transport transport;
     private final Source source;
     private final String id;
-    private final Consumer<RunEvent> listener;
+    private final SharedListener<RunEvent> listener;
     private final Resources main;
     private final Resources spare;
     private final AtomicLong count = new AtomicLong();
@@ -57,24 +60,15 @@ final class Calls {
         this.transport = transport;
         this.source = options.source != null ? options.source : new SystemSource(transport);
         this.id = Long.toHexString(source.random().nextLong());
-        this.listener = oneAtATime(options.listener);
+        this.listener = new SharedListener<>(options.listener);
         var logs = options.logs.stream()
-                .<Consumer<? super String>>map(Calls::<String>oneAtATime)
+                .<Consumer<? super String>>map(log -> new SharedListener<String>(log)::offer)
                 .toList();
         var reader =
                 options.fileCache == null ? new InventoryReader(options.downloadCache) : options.fileCache.reader();
-        var shared = new Resources.Shared(source, id, listener, logs, reader);
-        this.main = new Resources(transport, options, api, shared);
-        this.spare = new Resources(transport, options, api, shared);
-    }
-
-    private static <T> Consumer<T> oneAtATime(Consumer<? super T> consumer) {
-        var lock = new Object();
-        return value -> {
-            synchronized (lock) {
-                consumer.accept(value);
-            }
-        };
+        this.main = new Resources(transport, options, api, new Resources.Shared(source, id, listener, logs, reader));
+        this.spare =
+                new Resources(transport, options, api, new Resources.Shared(source, id, listener::offer, logs, reader));
     }
 
     <T> T read(String call, Cluster cluster, Work<T> work) {
@@ -111,7 +105,7 @@ final class Calls {
                 throw new KhaException(ErrorCode.INVALID_CALL, "this Kha is closed: create a new one");
             }
             var run = id + "-" + count.incrementAndGet();
-            return traced(call, cluster, run, () -> inTurn(run, kind, own, notBegun, work));
+            return traced(call, cluster, run, () -> inTurn(call, run, kind, own, notBegun, work));
         } finally {
             running.remove(Thread.currentThread());
         }
@@ -119,7 +113,7 @@ final class Calls {
 
     private <T> T traced(String call, String cluster, String run, Supplier<T> work) {
         var start = source.now();
-        Consumer<Event> tell = event -> listener.accept(RunEvent.of(cluster, run, source.now(), Duration.ZERO, event));
+        Consumer<Event> tell = event -> listener.offer(RunEvent.of(cluster, run, source.now(), Duration.ZERO, event));
         tell.accept(new Event.CallStarted(call));
         T result;
         try {
@@ -158,7 +152,7 @@ final class Calls {
         return result instanceof KhaException e ? e.code() : result instanceof Throwable ? ErrorCode.UNKNOWN : null;
     }
 
-    private <T> T inTurn(String run, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
+    private <T> T inTurn(String call, String run, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
         try {
             var resources = turn(kind, own);
             if (resources == null) {
@@ -166,7 +160,7 @@ final class Calls {
             }
             try {
                 // Without a definition there is no name that a host could differ from.
-                var owners = kind == Kind.FINDING ? new Owners() {} : new HostOwners();
+                var owners = kind == Kind.FINDING ? new Owners() {} : new HostOwners(REPORTS.contains(call));
                 resources.engine().beginCall(run, owners, kind == Kind.PLANNING || kind == Kind.FINDING);
                 // A working call, such as a drill, has to undo what it has started.
                 resources.engine().connections().cancelWhen(() -> kind != Kind.WORKING && own.isCancelled());

@@ -147,7 +147,8 @@ public final class Kha implements AutoCloseable {
 
         /**
          * Adds a listener for the start and end of every call, the events of every apply, the progress of downloads, and warnings. It gets one
-         * event at a time, on the thread that made the call, so it holds up other calls while it blocks. A listener that is given to
+         * event at a time, on the thread that made the call. While it blocks, reading calls go on, and the blocked thread delivers their
+         * events afterwards. A listener that is given to
          * {@code apply} is called after this one.
          */
         public Builder listener(Consumer<? super RunEvent> listener) {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Etcd;
+import io.kha.HostStatus;
 import io.kha.Hosts;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -157,6 +158,33 @@ class IdentityTest {
         site.apply(kha -> kha.restore(Site.cluster(1, "h1", "h2"), backup));
         assertHas("kubelet/registered  on h3", site.apply(first).diff());
         assertTrue(site.plan(first).isUpToDate());
+    }
+
+    @Test
+    void aStatusIsOfTheClusterThatKnowsTheHosts_butNoKeysAreHandedOut() {
+        site.apply(first);
+        site.apply(Site.cluster(2, "h4", ""));
+        var both = Site.cluster(1, "h4 h1 h3", "h2");
+        var status = site.with(kha -> kha.status(both));
+        assertTrue(status.host("h1").reachable() && status.host("h2").reachable(), status::toString);
+        assertHas("different clusters", status.host("h4").unreachableReason());
+        isRefused("different clusters", kha -> kha.access(both));
+    }
+
+    @Test
+    void oneKhaServesARebuiltAndThenRestoredCluster() {
+        site.apply(first);
+        var backup = site.backup(first);
+        site.with(kha -> {
+            for (boolean restored : List.of(false, true)) {
+                kha.apply(kha.resetCluster(first)).orThrow();
+                kha.apply(restored ? kha.restore(first, backup) : kha.plan(first)).orThrow();
+                var status = kha.status(first);
+                assertTrue(status.hosts().stream().allMatch(HostStatus::reachable), status::toString);
+                assertHas("clusters:", kha.access(first).kubeconfig().revealText());
+            }
+            return kha;
+        });
     }
 
     @Test

@@ -46,6 +46,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No call works on the hosts of another cluster than that of its definition. */
@@ -175,6 +176,26 @@ class OtherClustersTest {
                     assertThrows(KhaException.class, () -> kha.certificates(prod))
                             .code());
             assertFalse(kha.access(prod).kubeconfig().revealText().isEmpty());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster, 1, 1", "cluster, 3, 3", "identity, 1, 1", "identity, 2, 3"})
+    void reportsLeaveOutMastersOfOtherClusters(String note, int taken, int leftOut, @TempDir Path folder) {
+        var masters = prod.masters().stream().map(Host::name).toList();
+        for (int i = 0; i < taken; i++) {
+            fleet.host(masters.get(i)).write("/var/lib/kha/" + note, String.valueOf(i).repeat(32) + "\n");
+        }
+        try (var kha = Built.kha(fleet)) {
+            var status = kha.status(prod);
+            assertEquals(
+                    masters.subList(0, leftOut),
+                    masters.stream().filter(it -> !status.host(it).reachable()).toList());
+            assertEquals(leftOut == 1, status.apiVersion().isPresent(), status::toString);
+            assertTrue(status.host(prod.workers().get(0).name()).reachable());
+            assertEquals(ErrorCode.OTHER_CLUSTER, kha.verify(prod).diagnostics().get(0).code());
+            var missing = kha.diagnose(prod, folder.resolve("zip")).missing().toString();
+            assertTrue(missing.contains(masters.get(0)), missing);
         }
     }
 

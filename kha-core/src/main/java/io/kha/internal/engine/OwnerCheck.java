@@ -40,6 +40,6 @@ record OwnerCheck(Owners owners, Foreign treatment, Fleet fleet, Facts facts) {
     }
 
     boolean mayUseKeysOf(Host master) {
-        return !owners.hasOtherName(master, fleet);
+        return !owners.foreign().containsKey(master) && !owners.hasOtherName(master, fleet);
     }
 }

@@ -126,6 +126,8 @@ final class Survey {
         connections.tasks().drain();
         owners.check(hosts);
         if (hosts.contains(Fleet.API)) {
+            // No tunnel may lead through these: a restored copy of the cluster accepts the same keys.
+            owners.owners().foreign().keySet().forEach(connections::drop);
             submit(Fleet.API, wanted.apply(Fleet.API), () -> {});
             connections.tasks().drain();
         }

@@ -23,7 +23,14 @@ import java.util.Set;
 public final class HostOwners implements Owners {
     private final Set<Host> judged = new HashSet<>(Set.of(Fleet.API));
     private final Map<Host, Problem> foreign = new LinkedHashMap<>();
+    private final boolean reports;
     private Optional<ClusterIdentity> ours = Optional.empty();
+    private boolean named;
+
+    /** With {@code reports}, masters of other clusters are only left out, as long as any host has the cluster's name. */
+    public HostOwners(boolean reports) {
+        this.reports = reports;
+    }
 
     @Override
     public List<Read<?>> reads(Host host) {
@@ -34,16 +41,21 @@ public final class HostOwners implements Owners {
     public void judge(Collection<Host> hosts, Fleet fleet) {
         var ownership = new Ownership(fleet);
         if (ours.isEmpty()) {
-            Known.orEmpty(ownership::mixedMasters).ifPresent(why -> refuse(why.what() + ": " + why.remedy()));
-            ours = Known.orEmpty(() -> ownership.masters().stream().findFirst().map(ownership::of));
+            var mixed = Known.orEmpty(ownership::mixedMasters);
+            mixed.filter(any -> !reports).ifPresent(why -> refuse(why.what() + ": " + why.remedy()));
+            ours = Known.orEmpty(ownership::likeliest);
+            mixed.filter(any -> ours.isEmpty()).ifPresent(why -> ownership
+                    .masters()
+                    .forEach(master -> foreign.put(master, Problem.error(why.where(), why.what(), why.remedy()))));
         }
         for (var host : hosts) {
             if (fleet.answers(host) && judged.add(host)) {
+                named |= Known.orElse(() -> Ownership.hasName(host, fleet), false);
                 refusal(host, ownership, fleet).ifPresent(why -> foreign.put(host, why));
             }
         }
         for (var master : fleet.cluster().masters()) {
-            if (ours.isEmpty() && foreign.containsKey(master)) {
+            if (ours.isEmpty() && foreign.containsKey(master) && !(reports && named)) {
                 refuse(String.valueOf(foreign.get(master)));
             }
         }

@@ -44,6 +44,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.zip.ZipFile;
@@ -239,6 +240,26 @@ class SharedKhaTest {
         assertEquals(
                 "[plan done, status done, plan cancelled, apply cancelled, plan cancelled, apply cancelled]",
                 ends.toString());
+    }
+
+    @Test
+    void aBlockedListenerHoldsUpNoStatus_andGetsItsEventsLater() {
+        var cluster = site(0);
+        var self = new CompletableFuture<Kha>();
+        var told = new ArrayList<String>();
+        try (var kha = Kha.over(transport, o -> o.recipe(recipe).listener(it -> {
+            if (it.event() instanceof Event.CallEnded ended) {
+                told.add(ended.call());
+            } else if (it.event() instanceof Event.Began && told.size() == 1) {
+                var status = CompletableFuture.supplyAsync(() -> self.join().status(cluster), r -> new Thread(r).start());
+                assertTrue(status.orTimeout(20, TimeUnit.SECONDS).join().host("w1").reachable());
+                told.add("unblocked");
+            }
+        }))) {
+            self.complete(kha);
+            kha.apply(kha.plan(cluster)).orThrow();
+        }
+        assertEquals(List.of("plan", "unblocked", "status", "apply"), told);
     }
 
     @Test

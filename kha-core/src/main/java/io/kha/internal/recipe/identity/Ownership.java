@@ -108,6 +108,26 @@ public final class Ownership {
                         .toList();
     }
 
+    /**
+     * The masters' identity. Of several, that whose master knows most of the definition's hosts, then that of most masters. Empty for a tie.
+     */
+    public Optional<ClusterIdentity> likeliest() {
+        var masters = masters();
+        if (mixedMasters().isEmpty()) {
+            return masters.stream().findFirst().map(this::of);
+        }
+        var fit = Comparator.<Host>comparingInt(
+                        master -> known(master).size() - undefined(known(master)).size())
+                .thenComparingLong(master -> masters.stream()
+                        .filter(other -> !of(other).differsFrom(of(master)))
+                        .count());
+        return masters.stream()
+                .filter(master -> masters.stream()
+                        .allMatch(other -> !of(other).differsFrom(of(master)) || fit.compare(master, other) > 0))
+                .findFirst()
+                .map(this::of);
+    }
+
     /** Refuses masters of several clusters, because then nothing tells which cluster is meant. */
     public Optional<Decision.Refused> mixedMasters() {
         var masters = masters();
