@@ -165,6 +165,7 @@ class ErrorCodesTest extends WithSeededHosts {
     void refusedPlans() {
         running(c -> {});
         thrown(ErrorCode.VERSION_SKEW, planWith(c -> c.kubernetes("1.37.0"))::orThrow);
+        thrown(ErrorCode.UNSUPPORTED, planWith(c -> c.dnsDomain("other.local"))::orThrow);
         var namesake = Definition.parse(Definition.toYaml(cluster).replaceFirst("prod", "test"));
         thrown(ErrorCode.OTHER_CLUSTER, () -> kha.plan(namesake).orThrow());
         var old = sysctl("262144");
@@ -275,7 +276,24 @@ class ErrorCodesTest extends WithSeededHosts {
         var plan = planOf(() -> {
             throw ErrorCode.HOST_UNFIT.exception("no GPU");
         });
-        thrown(ErrorCode.HOST_UNFIT, plan::orThrow);
+        assertFalse(thrown(ErrorCode.HOST_UNFIT, plan::orThrow).getMessage().contains("report a bug"));
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // a user's mistake
+    void aStepThatReturnsNullIsNotSkipped() {
+        thrown(ErrorCode.INVALID_RECIPE, planOf(() -> null)::orThrow);
+    }
+
+    @Test
+    void unreachableMastersAreNotTakenForBareOnes() {
+        try (var other = failing(host -> TransportException.Kind.UNREACHABLE)) {
+            for (var call : List.<Executable>of(
+                    () -> other.access(cluster), () -> other.access(cluster, "ann", Duration.ofHours(1)))) {
+                var message = thrown(ErrorCode.HOST_UNREACHABLE, call).getMessage();
+                assertTrue(message.startsWith("no master of prod answers"), message);
+            }
+        }
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -81,7 +82,8 @@ final class Graph {
 
         private Decision whole(Fleet fleet, Supplier<Decision> decision) {
             try {
-                return decision.get();
+                return Optional.ofNullable(decision.get())
+                        .orElseThrow(() -> ErrorCode.INVALID_RECIPE.exception("it returned null, not a decision"));
             } catch (UnknownRead u) {
                 throw u;
             } catch (RuntimeException e) {
@@ -99,7 +101,8 @@ final class Graph {
                         Diagnostics.code(e, Harmless.isOwn(step) ? ErrorCode.UNKNOWN : ErrorCode.CUSTOM),
                         host.name(),
                         "step " + step.id() + " could not decide: " + what,
-                        "fix what the message names, then plan again; otherwise report a bug with the DEBUG log");
+                        "fix what the message names, then plan again"
+                                + (Harmless.isOwn(step) ? "; otherwise report a bug with the DEBUG log" : ""));
             }
         }
 

@@ -78,12 +78,7 @@ public record Credentials(Engine engine, Cluster cluster) {
     public Access admin() throws InterruptedException {
         var fleet = masters(List.of(ADMIN));
         return fromOutside(kubeconfig(fleet)
-                .orElseThrow(() -> ErrorCodes.lacking(
-                        fleet,
-                        cluster.masters(),
-                        ErrorCode.NOT_BUILT,
-                        "no master of " + cluster.name()
-                                + " that answers has a control plane: apply a plan first, or check the masters")));
+                .orElseThrow(() -> ErrorCodes.noMasterHas(fleet, "a control plane")));
     }
 
     /** The nodes' proxies serve nobody else, so others get the address of a master: the first whose apiserver is ready. */

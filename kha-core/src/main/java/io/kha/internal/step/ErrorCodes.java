@@ -83,6 +83,15 @@ public final class ErrorCodes {
         return causes.isEmpty() ? otherwise.exception(message) : causedBy(causes, message + Shown.lines(lines));
     }
 
+    /** The exception for something that every master of a built cluster has. */
+    public static KhaException noMasterHas(Fleet fleet, String what) {
+        var cluster = fleet.cluster();
+        var why = cluster.masters().stream().anyMatch(fleet::answers)
+                ? " that answers has " + what + ": apply a plan first, or check the masters"
+                : " answers: make one reachable, then try again";
+        return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, "no master of " + cluster.name() + why);
+    }
+
     public static KhaException causedBy(List<? extends KhaException> causes, String message) {
         var all = causes.stream().flatMap(it -> it.diagnostics().stream()).toList();
         var code = Diagnostics.code(all);

@@ -61,11 +61,6 @@ public final class PersonalKubeconfig {
                         leaf);
             }
         }
-        throw ErrorCodes.lacking(
-                fleet,
-                cluster.masters(),
-                ErrorCode.NOT_BUILT,
-                "no master of " + cluster.name() + " that answers has " + KEY.path()
-                        + ": apply a plan first, or check the masters");
+        throw ErrorCodes.noMasterHas(fleet, KEY.path());
     }
 }

@@ -147,7 +147,7 @@ public final class KubeadmInit extends NamedStep {
      */
     private static Optional<Decision> otherSettings(Seen seen, Fleet fleet) {
         if (founded(seen)) {
-            return KubeadmRun.INIT.otherSettings(seen, fleet.cluster());
+            return KubeadmRun.INIT.otherSettings(seen, fleet);
         }
         if (!Release.of(fleet.cluster()).joins() // there it has the address of its own master
                 || founder(fleet).isPresent()) {
@@ -161,7 +161,7 @@ public final class KubeadmInit extends NamedStep {
         return server.find() && !server.group(1).equals(wanted) && !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen)
                 ? Optional.of(KubeadmRun.settingsRefusal(
                         seen,
-                        fleet.cluster(),
+                        fleet,
                         List.of("endpoint (" + server.group(1) + " -> " + wanted + ")"),
                         Roles.ADMIN.path()))
                 : Optional.empty();

@@ -80,7 +80,7 @@ public final class KubeadmJoin extends NamedStep {
             return SettingsKept.otherWay(seen, fleet.cluster());
         }
         if (run.marked(seen)) {
-            var other = run.otherSettings(seen, fleet.cluster());
+            var other = run.otherSettings(seen, fleet);
             if (other.isPresent()) {
                 return other.get();
             }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.kubeadm;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.ApiLists;
@@ -16,6 +17,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.OlderDocuments;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.SecondTry;
 import io.kha.internal.util.Lists;
@@ -62,11 +64,12 @@ public record KubeadmRun(String verb, String mark) {
      * Refuses changed settings of a running cluster. Empty if the settings are the same as in kubeadm's document on the host, or if
      * there is no document.
      */
-    Optional<Decision> otherSettings(Seen seen, Cluster cluster) {
-        return otherSettings(seen, cluster, any -> true);
+    Optional<Decision> otherSettings(Seen seen, Fleet fleet) {
+        return otherSettings(seen, fleet, any -> true);
     }
 
-    private Optional<Decision> otherSettings(Seen seen, Cluster cluster, Predicate<String> counts) {
+    private Optional<Decision> otherSettings(Seen seen, Fleet fleet, Predicate<String> counts) {
+        var cluster = fleet.cluster();
         var changed = KubeadmSettings.changed(seen.text(config()), cluster, seen.host()).stream()
                 .filter(counts)
                 .toList();
@@ -74,7 +77,7 @@ public record KubeadmRun(String verb, String mark) {
                 .flatMap(name -> Roles.renamed(seen.host(), name, cluster))
                 .or(() -> changed.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(settingsRefusal(seen, cluster, changed, config())));
+                        : Optional.of(settingsRefusal(seen, fleet, changed, config())));
     }
 
     /** Refuses a definition that gives a node another role, name or port than it has. Other settings may differ. */
@@ -86,15 +89,17 @@ public record KubeadmRun(String verb, String mark) {
         }
         Predicate<String> ports = name -> name.startsWith("kubeadm.bindPort");
         return run.marked(seen)
-                ? run.otherSettings(seen, cluster, ports)
-                        .or(() -> INIT.marked(seen) ? INIT.otherSettings(seen, cluster, ports) : Optional.empty())
+                ? run.otherSettings(seen, fleet, ports)
+                        .or(() -> INIT.marked(seen) ? INIT.otherSettings(seen, fleet, ports) : Optional.empty())
                 : run.roleChange(seen, fleet);
     }
 
     /** The refusal to change settings of a node. */
-    public static Decision settingsRefusal(Seen seen, Cluster cluster, List<String> changed, String said) {
-
-        return Decision.refused(
+    public static Decision settingsRefusal(Seen seen, Fleet fleet, List<String> changed, String said) {
+        var cluster = fleet.cluster();
+        return ErrorCodes.refused(
+                fleet,
+                ErrorCode.UNSUPPORTED,
                 seen.host().name(),
                 "the host is already a node, and its settings in " + said + " differ from the definition: "
                         + String.join(", ", changed),

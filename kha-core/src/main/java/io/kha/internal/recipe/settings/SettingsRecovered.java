@@ -69,7 +69,7 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
                 ? KubeadmSettings.changed(text, cluster, seen.host())
                 : List.<String>of();
         if (!lasting.isEmpty()) {
-            return KubeadmRun.settingsRefusal(seen, fleet.cluster(), lasting, "the ConfigMap kubeadm-config");
+            return KubeadmRun.settingsRefusal(seen, fleet, lasting, "the ConfigMap kubeadm-config");
         }
         return SettingLines.in(text, cluster)
                 .filter(stored -> !stored.lines(SettingGroup.ENDPOINT).isEmpty())
