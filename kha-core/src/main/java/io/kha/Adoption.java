@@ -3,10 +3,10 @@ package io.kha;
 import io.kha.internal.operations.AdoptionRun;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Finds a running cluster's definition: in its history, or else on its hosts. */
 final class Adoption {
@@ -16,8 +16,7 @@ final class Adoption {
             throws InterruptedException {
         var entry = resources.entry(master, wording);
         var last = resources.history(master, wording).stream().findFirst();
-        var refused = new ArrayList<String>();
-        var recorded = last.flatMap(revision -> read(revision, wording, refused));
+        var recorded = last.flatMap(revision -> read(revision, wording));
         if (recorded.isPresent()) {
             return recorded.get();
         }
@@ -27,7 +26,7 @@ final class Adoption {
             found = new AdoptionRun(resources.engine(), entry).run();
         } catch (KhaException e) {
             throw last.map(revision -> ErrorCode.INVALID_DEFINITION.exception(
-                            "the definition of revision " + revision.number() + " needs " + needs(revision, refused)
+                            "the definition of revision " + revision.number() + " needs " + needs(revision)
                                     + ": take it from the cluster's history, and provide that. The hosts alone do not give one: "
                                     + e.getMessage(),
                             e))
@@ -36,33 +35,28 @@ final class Adoption {
         var better = last.map(revision -> Problem.warning(
                 "history",
                 "this definition is read from the hosts, because that of revision " + revision.number() + " needs "
-                        + needs(revision, refused),
+                        + needs(revision),
                 "take the definition from the cluster's history, and provide what it needs"));
         return new Cluster(
                 found.cluster().draft, Lists.concat(better.stream().toList(), found.warnings()), Map.of(), wording);
     }
 
     /** Empty if a file is missing, and for one with secrets: no host decides which of this machine's secrets a cluster gets. */
-    private static Optional<Cluster> read(Revision revision, Wording wording, List<String> refused) {
+    private static Optional<Cluster> read(Revision revision, Wording wording) {
         Cluster cluster;
         try {
-            // Whoever is root on a master can have written it.
-            cluster = DefinitionReader.confined()
-                    .addresses(any -> true)
-                    .wording(wording)
-                    .text("history", revision.definition())
-                    .read();
+            cluster = Definition.parse(revision.definition(), wording);
+            Definition.toYaml(cluster, setting -> Map.of()); // which refuses secrets
         } catch (KhaException e) {
-            e.diagnostics().stream()
-                    .filter(it -> it.code().equals(ErrorCode.NOT_ALLOWED))
-                    .forEach(it -> refused.add(it.where()));
             return Optional.empty(); // the warning names what it needs
         }
         var told = Problem.warning(
                 "history",
-                "the definition is that of revision " + revision.number() + ", whose apply has not ended",
+                "the definition is that of revision " + revision.number()
+                        + (revision.ended() ? "" : ", whose apply has not ended")
+                        + (revision.needs().isEmpty() ? "" : "; it takes from this machine " + needs(revision)),
                 "read its plan before you apply it");
-        var warnings = revision.ended() ? List.<Problem>of() : List.of(told);
+        var warnings = revision.ended() && revision.needs().isEmpty() ? List.<Problem>of() : List.of(told);
         return Optional.of(new Cluster(
                 cluster.draft.withoutLogins(),
                 Lists.concat(warnings, cluster.warnings()),
@@ -71,12 +65,11 @@ final class Adoption {
                 cluster.sources));
     }
 
-    private static String needs(Revision revision, List<String> refused) {
-        var needs = new ArrayList<String>();
-        revision.needs().forEach((key, what) -> needs.add(what + " (" + key + ")"));
-        if (!refused.isEmpty()) {
-            needs.add("your review of " + String.join(", ", refused));
-        }
-        return Shown.visible(needs.isEmpty() ? "kha " + revision.khaBuild() : String.join(", ", needs));
+    private static String needs(Revision revision) {
+        return revision.needs().isEmpty()
+                ? "kha " + Shown.visible(revision.khaBuild())
+                : revision.needs().entrySet().stream()
+                        .map(need -> Shown.visible(need.getValue() + " (" + need.getKey() + ")"))
+                        .collect(Collectors.joining(", "));
     }
 }

@@ -61,7 +61,11 @@ public final class Definition {
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them with line and column
      */
     public static Cluster parse(String text) {
-        return cluster(DefinitionText.parse(text, Optional.empty(), Wording.JAVA), Wording.JAVA);
+        return parse(text, Wording.JAVA);
+    }
+
+    static Cluster parse(String text, Wording wording) {
+        return cluster(DefinitionText.parse(text, Optional.empty(), wording), wording);
     }
 
     /**

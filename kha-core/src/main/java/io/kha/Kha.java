@@ -9,6 +9,7 @@ import io.kha.internal.operations.Histories;
 import io.kha.internal.operations.HostCheckRun;
 import io.kha.internal.operations.HostNames;
 import io.kha.internal.operations.TakeOver;
+import io.kha.internal.pki.PkiProbe;
 import io.kha.internal.recipe.StandardChecks;
 import io.kha.internal.recipe.node.PoolsCheck;
 import io.kha.internal.util.Build;
@@ -50,7 +51,7 @@ public final class Kha implements AutoCloseable {
 
     private Kha(Transport transport, Builder options) {
         Libraries.exportToClassPath();
-        Libraries.check();
+        Libraries.check(new PkiProbe());
         var api = Resources.chosenApi(options.api, options.recipe);
         this.incomplete = api == null && options.recipe == null;
         this.recipe = options.recipe != null ? options.recipe : Recipe.standard(api);
@@ -256,8 +257,11 @@ public final class Kha implements AutoCloseable {
      * Reads the definition of a cluster that kubeadm made; {@link Cluster#warnings()} names what the definition lacks. Changes nothing:
      * only the apply of its first plan does.
      *
-     * <p>A cluster with a {@linkplain #history(Host) history} gives the definition of its newest revision. If that names files, secrets,
-     * URLs or mirrors for this machine, it is {@linkplain DefinitionReader not trusted}: the hosts are read, and a warning says so.
+     * <p>A cluster with a {@linkplain #history(Host) history} gives the definition of its newest revision, with relative paths from the
+     * working directory. If that needs secrets, or files that this machine lacks, it is read from the hosts, and a warning says so.
+     *
+     * <p><b>This trusts the masters:</b> their history is read like {@link Definition#parse(String)}, with this machine's files and
+     * variables. If you do not trust them, give the text from {@link #history(Host)} to a {@link DefinitionReader}.
      *
      * @param master any master of the cluster
      * @throws KhaException if the cluster cannot be adopted; the message lists the reasons

@@ -99,12 +99,12 @@ public final class Recipe {
      * @throws NoSuchElementException if the recipe has no such step; the message lists all steps
      */
     public Recipe before(String id, Step step, Function<Cluster, ? extends Collection<Host>> where) {
-        return before(id, Placement.on(where, step));
+        return insert(Placement.on(where, step), new Anchored(where, id, true, false));
     }
 
-    /** Like {@link #before(String, Step, Function)}, for a step that is rolling or on the API. */
+    /** Like {@link #before(String, Step, Function)}, also for a rolling step. An order that cannot be kept is an error of the plan. */
     public Recipe before(String id, Placement placement) {
-        return insert(placement, id, true);
+        return insert(placement, new Anchored(placement.where(), id, true, true));
     }
 
     /**
@@ -112,17 +112,17 @@ public final class Recipe {
      * ones have ended on all hosts.
      *
      * <p>After a rolling step, and between such a step and a gate on the same hosts, a host that has the named step too does not wait for the
-     * other hosts. If the order cannot be kept in a cluster, the plan has an error.
+     * other hosts. If the order cannot be kept across the hosts of a cluster, it holds on each host, and the plan has a warning.
      *
      * @throws NoSuchElementException if the recipe has no such step; the message lists all steps
      */
     public Recipe after(String id, Step step, Function<Cluster, ? extends Collection<Host>> where) {
-        return after(id, Placement.on(where, step));
+        return insert(Placement.on(where, step), new Anchored(where, id, false, false));
     }
 
-    /** Like {@link #after(String, Step, Function)}, for a step that is rolling or on the API. */
+    /** Like {@link #after(String, Step, Function)}, also for a rolling step. An order that cannot be kept is an error of the plan. */
     public Recipe after(String id, Placement placement) {
-        return insert(placement, id, false);
+        return insert(placement, new Anchored(placement.where(), id, false, true));
     }
 
     /**
@@ -148,10 +148,10 @@ public final class Recipe {
         return new Recipe(next, api);
     }
 
-    private Recipe insert(Placement p, String id, boolean before) {
-        var where = new Anchored(p.where(), id, before);
+    private Recipe insert(Placement p, Anchored where) {
+        int at = index(where.anchor()) + (where.before() ? 0 : 1);
         var next = new ArrayList<>(placements);
-        next.add(index(id) + (before ? 0 : 1), new Placement(p.step(), where, p.after(), p.rolling(), p.gate()));
+        next.add(at, new Placement(p.step(), where, p.after(), p.rolling(), p.gate()));
         return new Recipe(next, api);
     }
 

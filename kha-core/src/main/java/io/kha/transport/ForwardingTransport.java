@@ -22,6 +22,7 @@ public abstract class ForwardingTransport implements Transport {
         return connection;
     }
 
+    /** kha calls {@link #connect(Host, Cluster)}, which does not come here: override {@link #wrap} to see every connection. */
     @Override
     public Connection connect(Host host) throws TransportException, InterruptedException {
         return wrap(host, delegate.connect(host));

@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.DefinitionReader;
 import io.kha.Event;
 import io.kha.FileCache;
+import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
@@ -92,6 +93,16 @@ final class Embedded {
                 .text("cluster.yaml", text)
                 .read();
         // end::confined[]
+        return cluster;
+    }
+
+    static Cluster fromHistory(Kha kha, Host master) {
+        // tag::recorded[]
+        var cluster = DefinitionReader.confined()
+                .networks("10.0.7.0/24")
+                .text("history", kha.history(master).get(0).definition())
+                .read();
+        // end::recorded[]
         return cluster;
     }
 

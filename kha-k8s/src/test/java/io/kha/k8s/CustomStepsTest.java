@@ -190,6 +190,23 @@ class CustomStepsTest {
     }
 
     @Test
+    void theSameOrderStillRunsAsEarlierReleasesTookIt_withAWarning() {
+        var recipe = Recipe.standard()
+                .after("upgrade/kubelet", team().step(), c -> List.of(Fleet.API))
+                .before("upgrade/control-plane", mark("early"), Cluster::workers);
+        var fleet = Built.fleet(SMALL);
+        var newer = SMALL.with(c -> c.kubernetes("1.37.0"));
+        try (var kha = kha(fleet, recipe)) {
+            var warning = "may not run after upgrade/kubelet of other hosts";
+            assertTrue(kha.plan(newer).summary().contains(warning));
+            apply(fleet, newer, recipe);
+            assertFalse(kha.plan(newer).summary().contains(warning));
+        }
+        assertInOrder("site/early", "upgrade/control-plane");
+        assertTrue(fleet.ask("GET", TEAM, "", "").found());
+    }
+
+    @Test
     void aStepOnTheApiWorksInANewCluster_anUpgrade_andARestore(@TempDir Path folder) {
         var fleet = SimulatedFleet.of(SMALL);
         var listing = namespace(

@@ -13,7 +13,9 @@ import io.kha.ErrorCode;
 import io.kha.InvalidClusterException;
 import io.kha.KhaException;
 import io.kha.Manifests;
+import io.kha.Plan;
 import io.kha.Secret;
+import io.kha.internal.definition.Sources;
 import io.kha.internal.util.Diagnostics;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -107,6 +110,43 @@ class DefinitionReaderTest {
             assertEquals(List.of("ssh." + key), refused(reader));
             assertThrows(IllegalArgumentException.class, () -> reader.allow("ssh." + key));
             assertEquals(READER.read(), reader.ignore("ssh." + key).read());
+        }
+    }
+
+    @Test
+    void anotherSpellingIsRefusedToo() {
+        var reader = READER.allow("downloads.mirror", "downloads.sites", "downloads.proxy", "ssh.jump", "ssh.address")
+                .addresses(name -> name.endsWith(".own.test"));
+        var forms = List.of(
+                "downloads: {mirror: 'https://%s'}",
+                "downloads: {sites: {github.com: 'https://%s'}}",
+                "downloads: {proxy: 'http://%s:3128'}",
+                "ssh: {jump: '%s'}",
+                "workers: [{address: 10.0.0.21, ssh: {address: '%s'}}]");
+        var texts = new ArrayList<>(List.of(
+                "pools: [{name: a, hosts: [10.0.0.21], labels: &a {user: root}, ssh: *a}]",
+                "ssh: {<<: {user: root}}",
+                "downloads: {versions: {runc: 1.3.0/../a}}"));
+        for (var form : forms) {
+            assertEquals("prod", reader.text("more", form.formatted("a.own.test")).read().name());
+            Stream.of("other.test#.own.test", "other.test?.own.test", "a.own.test@other.test")
+                    .forEach(host -> texts.add(form.formatted(host)));
+        }
+        texts.removeIf(text -> !Diagnostics.errors(reader.text("more", text).validate()).isEmpty());
+        assertEquals(List.of(), texts);
+    }
+
+    @Test
+    void stagesAndSavedPlansStayConfined() {
+        var first = READER.text("old", "kubernetes: 1.35.0").read();
+        try (var kha = Built.kha(SimulatedFleet.of(first))) {
+            var saved = Plan.read(first, kha.plan(first).toJson());
+            kha.apply(saved).orThrow();
+            var all = new ArrayList<>(kha.stages(first.with(c -> c.kubernetes("1.37.0"))));
+            all.add(saved.cluster());
+            assertEquals(
+                    List.of(true, true, true),
+                    all.stream().map(it -> Sources.in(it).confined()).toList());
         }
     }
 

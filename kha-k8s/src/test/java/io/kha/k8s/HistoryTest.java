@@ -13,6 +13,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ConfigFile;
 import io.kha.Definition;
+import io.kha.DefinitionReader;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Event;
@@ -285,9 +286,7 @@ class HistoryTest extends WithSeededHosts {
     @Test
     void aClusterFromBinariesWithNodeProxiesAndFlannelComesBack() {
         given(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()).endpoint(Endpoint.nodeProxy()));
-        var untrusted = assertThrows(KhaException.class, () -> kha.adopt(m1));
-        assertTrue(untrusted.getMessage().contains("your review of programs.folder"), untrusted::getMessage);
-        var found = Definition.parse(kha.history(m1).get(0).definition());
+        var found = kha.adopt(m1);
         assertEquals(cluster, found);
         var plan = kha.plan(found);
         assertTrue(plan.isUpToDate() && !plan.updatesHistory(), plan::diff);
@@ -300,14 +299,22 @@ class HistoryTest extends WithSeededHosts {
     }
 
     @Test
-    void adoptionReadsNoFileThatAHistoryNames() {
+    void adoptionReadsTheFilesOfAHistory_butNoSecret_andAConfinedReaderNeither() {
         running(c -> {});
-        var motd = write("motd", "hello\n");
-        apply(Definition.parse(Definition.toYaml(cluster) + "system: {files: {/etc/motd: {file: " + motd + "}}}"));
-        write("motd", "DUMMY-4711\n");
-        var found = kha.adopt(m1);
-        assertFalse(Definition.toYaml(found, where -> Map.of("file", where)).contains("DUMMY"));
-        assertTrue(found.warnings().toString().contains("system.files./etc/motd.file"), found.warnings()::toString);
+        var text = Definition.toYaml(cluster) + "system: {files: {/etc/motd: %s}}";
+        var file = "{file: " + write("motd", "hello\n") + "}";
+        var plain = Definition.parse(text.formatted(file));
+        apply(plain);
+        assertEquals(plain, kha.adopt(m1));
+        var reader = DefinitionReader.confined()
+                .networks("10.0.0.0/24")
+                .text("history", kha.history(m1).get(0).definition());
+        var refused = assertThrows(KhaException.class, reader::read);
+        assertTrue(refused.getMessage().contains("system.files./etc/motd.file"), refused::getMessage);
+
+        apply(Definition.parse(text.formatted("{secret: " + file + "}")));
+        var warnings = kha.adopt(m1).warnings().toString();
+        assertTrue(warnings.contains("this definition is read from the hosts"), warnings);
     }
 
     @Test

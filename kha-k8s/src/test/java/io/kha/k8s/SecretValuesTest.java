@@ -10,8 +10,6 @@ import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
-import io.kha.Definition;
-import io.kha.Host;
 import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
@@ -90,10 +88,6 @@ class SecretValuesTest extends WithSnapshots {
         return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 
-    private Cluster recorded(Host master) {
-        return Definition.parse(kha.history(master).get(0).definition());
-    }
-
     @Test
     void aLostDefinitionComesBackWithTheValuesThatNoSecretHas() throws IOException {
         build("units");
@@ -105,17 +99,17 @@ class SecretValuesTest extends WithSnapshots {
         var first = with.apply("{colour: teal, port: 8080, tag: '1.10', from: ['{podSubnet}']}");
         var master = cluster.masters().get(0);
         apply(kha.plan(first));
-        assertEquals(first.addons(), recorded(master).addons());
-        assertTrue(kha.plan(recorded(master)).isUpToDate());
+        assertEquals(first.addons(), kha.adopt(master).addons());
+        assertTrue(kha.plan(kha.adopt(master)).isUpToDate());
 
         cluster.masters().forEach(host -> fleet.host(host.name()).delete(Notes.HISTORY));
         apply(kha.plan(first)); // only records
-        assertEquals(first.addons(), recorded(master).addons());
+        assertEquals(first.addons(), kha.adopt(master).addons());
 
         fleet.failAt(point -> point.op() != null && point.op().describe().contains("/etc/motd"), Fault.exit(1, "no"));
         var unrelated = first.with(c -> c.system(s -> s.file("/etc/motd", ConfigFile.text("hello"))));
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(unrelated)));
-        assertEquals(first.addons(), recorded(master).addons());
+        assertEquals(first.addons(), kha.adopt(master).addons());
 
         var second = with.apply("{hook: teal, colour: pink}");
         fleet.failAt(

@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.step.Anchored;
 import io.kha.step.Placement;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,21 +31,52 @@ final class Deadlock {
     private final Schedule schedule;
     private final Recipe recipe;
 
-    private Deadlock(Cluster cluster, Recipe recipe) {
-        this.recipe = recipe;
+    private Deadlock(Cluster cluster, List<Placement> placements) {
+        this.recipe = Recipe.of(spans(placements));
         this.graph = new Graph(cluster, recipe);
         this.schedule = new Schedule(graph);
     }
 
     /** Returns the error if the steps of a recipe wait for each other on the hosts of a cluster; empty if runs can end. */
     static Optional<Problem> of(Cluster cluster, Recipe recipe) {
-        var deadlock = new Deadlock(cluster, Recipe.of(spans(recipe.placements())));
+        var deadlock = new Deadlock(cluster, recipe.placements());
         var ungated = recipe.placements().stream().filter(deadlock::ungated).findFirst();
         if (ungated.isPresent()) {
             return ungated.map(Deadlock::nowhere);
         }
-        deadlock.walk();
-        return deadlock.schedule.complete() ? Optional.empty() : Optional.of(deadlock.problem());
+        return deadlock.ends() ? Optional.empty() : Optional.of(deadlock.problem());
+    }
+
+    /** The error of the {@link #eased} recipe, and a warning for each planned step that has lost its order across hosts. */
+    static List<Problem> problems(Cluster cluster, Recipe recipe, List<PlannedStep> planned) {
+        var problems = new ArrayList<Problem>();
+        var eased = eased(cluster, recipe.placements(), (id, step) -> {
+            if (planned.stream().anyMatch(it -> it.id().equals(id))) {
+                var what = "the step may not run " + (step.before() ? "before " : "after ") + step.anchor()
+                        + " of other hosts, because they would wait for each other";
+                problems.add(Problem.warning(id, what, remedy(id, step)));
+            }
+        });
+        of(cluster, eased).ifPresent(problems::add);
+        return problems;
+    }
+
+    /** Drops and reports each anchor that is not strict and would keep a run from ending: earlier releases ran such recipes. */
+    static Recipe eased(Cluster cluster, List<Placement> given, BiConsumer<String, Anchored> dropped) {
+        var all = new ArrayList<>(given);
+        all.replaceAll(p -> p.where() instanceof Anchored step && !step.strict()
+                ? new Placement(p.step(), step::apply, p.after(), p.rolling(), p.gate())
+                : p);
+        for (int i = 0; i < all.size(); i++) {
+            if (given.get(i).where() instanceof Anchored step && !step.strict()) {
+                var without = all.set(i, given.get(i));
+                if (!new Deadlock(cluster, all).ends()) {
+                    all.set(i, without);
+                    dropped.accept(without.step().id(), step);
+                }
+            }
+        }
+        return Recipe.of(all);
     }
 
     /** Whether a rolling step has a gate that is placed on no host of this cluster. */
@@ -84,7 +117,7 @@ final class Deadlock {
     }
 
     /** Simulates a run in which nothing fails. */
-    private void walk() {
+    private boolean ends() {
         for (var host = schedule.awake(); host != null; host = schedule.awake()) {
             for (var node : schedule.from(host)) {
                 if (!schedule.ready(node) || !schedule.remoteGatesDone(node)) {
@@ -93,6 +126,7 @@ final class Deadlock {
                 schedule.done(node);
             }
         }
+        return schedule.complete();
     }
 
     private Graph.Node next(Host host) {
@@ -151,6 +185,11 @@ final class Deadlock {
         return wait.node() + " waits for " + wait.on() + (next == wait.on() ? "" : ", which comes after " + next);
     }
 
+    private static String remedy(String id, Anchored step) {
+        return "place " + id + " only on hosts of " + step.anchor()
+                + ", or outside of the steps that change one host at a time";
+    }
+
     private String remedy(List<Wait> circle) {
         for (var placement : recipe.placements()) {
             var id = placement.step().id();
@@ -160,8 +199,7 @@ final class Deadlock {
                     && circle.stream()
                             .anyMatch(it ->
                                     List.of(it.node().place(), it.on().place()).contains(id))) {
-                return "place " + id + " only on hosts of " + step.anchor()
-                        + ", or outside of the steps that change one host at a time";
+                return remedy(id, step);
             }
         }
         var first = circle.get(0);

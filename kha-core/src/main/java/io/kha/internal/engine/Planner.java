@@ -98,7 +98,7 @@ final class Planner {
                 "the step still asks for new reads after " + ROUNDS + " rounds, the last for " + ReadName.of(u.read())
                         + " of " + u.host(),
                 "make the step announce its reads (Step.reads), and ask for the same reads each time")));
-        Deadlock.of(cluster, postponements.agenda().ordered(recipe)).ifPresent(problems::add);
+        problems.addAll(Deadlock.problems(cluster, postponements.agenda().ordered(recipe), steps));
         steps.replaceAll(digests::recorded);
         nameLosses();
         facts.forget(Fleet.API, forReviews); // or an apply would read them again whenever it asks the API

@@ -27,11 +27,12 @@ final class SkippedSteps {
                 .filter(skipped)
                 .map(Step::id)
                 .collect(Collectors.toSet());
-        return Recipe.of(agenda.ordered(recipe).placements().stream()
+        var planned = agenda.ordered(recipe).placements().stream()
                 .map(p -> ids.contains(p.gate()) ? p.rolling("") : p)
                 .map(p -> skipped.test(MastersPart.unwrapped(p.step()))
                         ? Placement.on(cluster -> List.of(), p.step())
                         : p)
-                .toList());
+                .toList();
+        return Deadlock.eased(plan.cluster(), planned, (id, step) -> {});
     }
 }

@@ -61,10 +61,11 @@ public final class Libraries {
     }
 
     /**
-     * Uses the libraries that a plan needs. Of Bouncy Castle, which only an apply needs, only the files are compared: loading it takes
-     * long.
+     * Uses the libraries that a plan needs. Bouncy Castle takes long to load, so it is only tried if its jars may not fit.
+     *
+     * @param certificates uses Bouncy Castle as an apply does
      */
-    public static void check() {
+    public static void check(Runnable certificates) {
         attempt(() -> {
             try {
                 return new YAMLMapper().readTree(new JsonMapper().writeValueAsString(Map.of("a", List.of(1))));
@@ -72,19 +73,15 @@ public final class Libraries {
                 throw new IllegalStateException("Jackson does not read what it has written", e);
             }
         });
-        var jars = Stream.of(EXTENSION, BUILDER, "org.bouncycastle.asn1.cms.ContentInfo")
-                .flatMap(name -> BOUNCY_JAR.matcher(place(name)).results())
-                .toList();
-        if (jars.stream().map(jar -> jar.group(1)).distinct().count() > 1) {
-            throw new KhaException(
-                    ErrorCode.MISSING_DEPENDENCY,
-                    "kha needs the jars of Bouncy Castle in one version, found "
-                            + jars.stream().map(MatchResult::group).toList()
-                            + "; import kha-bom, or set their version in the program's build (mvn dependency:tree shows where they come from)");
-        }
-        if (together(BUILDER, "org.bouncycastle.cert.DeltaCertificateTool")
-                && !together(EXTENSION, "org.bouncycastle.asn1.x509.DeltaCertificateDescriptor")) {
-            throw mismatch(new NoClassDefFoundError("org/bouncycastle/asn1/x509/DeltaCertificateDescriptor"));
+        // This also tells jars without a version in their names.
+        boolean older = together(BUILDER, "org.bouncycastle.cert.DeltaCertificateTool")
+                && !together(EXTENSION, "org.bouncycastle.asn1.x509.DeltaCertificateDescriptor");
+        if (older || !mixedJars().isEmpty()) {
+            try {
+                certificates.run();
+            } catch (LinkageError | RuntimeException e) {
+                throw mismatch(e, older ? EXTENSION : "");
+            }
         }
     }
 
@@ -134,8 +131,12 @@ public final class Libraries {
 
     /** Names the library that lacks something, where it is, and which version is wanted. */
     public static KhaException mismatch(LinkageError e) {
+        return mismatch(e, String.valueOf(e.getMessage()));
+    }
+
+    private static KhaException mismatch(Throwable e, String classes) {
         var text = new StringBuilder("a library has a version that kha does not work with: ").append(e);
-        CLASS.matcher(String.valueOf(e.getMessage()))
+        CLASS.matcher(classes)
                 .results()
                 .map(found -> found.group().replace('/', '.'))
                 .flatMap(name -> ALL.stream().filter(library -> library.has(name)))
@@ -144,8 +145,22 @@ public final class Libraries {
                         .append(library.wanted())
                         .append(", found ")
                         .append(place(library.known())));
+        var mixed = mixedJars();
+        if (!mixed.isEmpty()) {
+            text.append("; kha needs the jars of Bouncy Castle to fit together, as kha-bom has them, found ")
+                    .append(mixed);
+        }
         return ErrorCode.MISSING_DEPENDENCY.exception(
                 text + "; set the version in the program's build (mvn dependency:tree shows where it comes from)", e);
+    }
+
+    /** The jars of Bouncy Castle if their names have different versions; otherwise empty. */
+    private static List<String> mixedJars() {
+        var jars = Stream.of(EXTENSION, BUILDER, "org.bouncycastle.asn1.cms.ContentInfo")
+                .flatMap(name -> BOUNCY_JAR.matcher(place(name)).results())
+                .toList();
+        boolean mixed = jars.stream().map(jar -> jar.group(1)).distinct().count() > 1;
+        return mixed ? jars.stream().map(MatchResult::group).toList() : List.of();
     }
 
     /** Whether two classes come from one jar or folder. */

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 class LibrariesTest {
     private static final String EXTENSION = "org/bouncycastle/asn1/x509/Extension.class";
 
-    /** An older one first on the class path, of which a class that all versions have is enough. */
+    /** An older one first on the class path, with a class that cannot be linked. */
     @Test
     void aLibraryOfAnotherVersionIsNamedWithItsPlace(@TempDir Path older) throws Exception {
         var copy = older.resolve(EXTENSION);
         Files.createDirectories(Objects.requireNonNull(copy.getParent()));
-        try (var in = LibrariesTest.class.getClassLoader().getResourceAsStream(EXTENSION)) {
+        try (var in = LibrariesTest.class.getClassLoader().getResourceAsStream(EXTENSION.replace(".", "s."))) {
             Files.copy(Objects.requireNonNull(in), copy);
         }
 
@@ -38,27 +38,35 @@ class LibrariesTest {
     }
 
     @Test
-    void jarsOfBouncyCastleInTwoVersionsAreNamed(@TempDir Path folder) throws Exception {
-        var older = folder.resolve("bcutil-jdk18on-1.80.jar");
-        try (var jar = new ZipOutputStream(Files.newOutputStream(older))) {
-            jar.putNextEntry(new ZipEntry("org/bouncycastle/asn1/cms/ContentInfo.class"));
-        }
+    void jarsOfBouncyCastleInTwoVersionsAreNamedOnlyIfTheyFail(@TempDir Path folder) throws Exception {
+        check(older(folder.resolve("bcutil-jdk18on-1.85.jar"), "Unused.class"));
 
-        var said = refusal(older);
+        var said = refusal(older(folder.resolve("bcutil-jdk18on-1.80.jar"), "org/bouncycastle/openssl/PEMParser.class"));
 
-        assertTrue(
-                said.matches(".*one version, found .bcprov-.*, bcpkix-.*, bcutil-jdk18on-1.80.jar.*kha-bom.*"), said);
+        assertTrue(said.matches(".*kha-bom.*found .bcprov-.*, bcpkix-.*, bcutil-jdk18on-1.80.jar.*"), said);
     }
 
-    private static String refusal(Path first) throws Exception {
+    private static Path older(Path file, String brokenClass) throws Exception {
+        try (var jar = new ZipOutputStream(Files.newOutputStream(file))) {
+            jar.putNextEntry(new ZipEntry("org/bouncycastle/asn1/cms/ContentInfo.class"));
+            jar.putNextEntry(new ZipEntry(brokenClass));
+        }
+        return file;
+    }
+
+    private static String refusal(Path first) {
+        return assertThrows(InvocationTargetException.class, () -> check(first))
+                .getCause()
+                .getMessage();
+    }
+
+    private static void check(Path first) throws Exception {
         // The platform's loader as a parent would find the named modules of this test.
         try (var loader = new URLClassLoader(classPath(first), null)) {
-            var check = Class.forName("io.kha.internal.util.Libraries", true, loader)
-                    .getDeclaredMethod("check");
-            check.setAccessible(true);
-            return assertThrows(InvocationTargetException.class, () -> check.invoke(null))
-                    .getCause()
-                    .getMessage();
+            var probe = loader.loadClass("io.kha.internal.pki.PkiProbe").getConstructor();
+            loader.loadClass("io.kha.internal.util.Libraries")
+                    .getMethod("check", Runnable.class)
+                    .invoke(null, probe.newInstance());
         }
     }
 
