@@ -4,9 +4,9 @@ import io.kha.internal.checks.Validation;
 import io.kha.internal.model.Draft;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.DaemonThreads;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
-import io.kha.internal.util.SideThread;
 import io.kha.transport.Transport;
 import java.io.IOException;
 import java.time.Instant;
@@ -29,7 +29,7 @@ final class Resolution {
     static Function<String, List<String>> by(Transport transport) {
         return name -> {
             try {
-                return SideThread.call("kha-dns", () -> false, () -> transport.resolve(name));
+                return DaemonThreads.call("kha-dns", () -> false, () -> transport.resolve(name));
             } catch (IOException e) {
                 throw new InterruptedRunException(new InterruptedException("looking up " + name));
             }

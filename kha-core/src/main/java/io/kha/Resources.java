@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
-import io.kha.internal.engine.DaemonThreads;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
 import io.kha.internal.inventory.InventoryReader;
@@ -21,6 +20,7 @@ import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.util.DaemonThreads;
 import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;

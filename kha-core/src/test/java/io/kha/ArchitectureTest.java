@@ -87,7 +87,7 @@ class ArchitectureTest {
     void onlyKhaAndTransportsHaveThreads() {
         noClasses()
                 .that()
-                .doNotHaveFullyQualifiedName("io.kha.internal.engine.DaemonThreads")
+                .doNotHaveFullyQualifiedName("io.kha.internal.util.DaemonThreads")
                 .and()
                 .doNotHaveFullyQualifiedName("io.kha.internal.drill.Users") // they use the API while kha waits
                 .and()

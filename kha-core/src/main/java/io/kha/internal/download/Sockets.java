@@ -2,7 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.ErrorCode;
 import io.kha.internal.util.BulkStream;
-import io.kha.internal.util.SideThread;
+import io.kha.internal.util.DaemonThreads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +33,7 @@ final class Sockets {
 
     /** Tries all addresses of the host in turn, each time with more patience: one family may be dead. */
     static Socket connect(URI server, Duration stall, Watcher watcher) throws IOException {
-        var found = SideThread.call(
+        var found = DaemonThreads.call(
                 "kha-dns", watcher::isCancelled, () -> InetAddress.getAllByName(Addresses.host(server)));
         var left = new ArrayList<>(List.of(found));
         var start = System.nanoTime();
@@ -44,7 +44,7 @@ final class Sockets {
                 try {
                     socket.setSoTimeout(Stop.MILLIS);
                     int timeout = (int) millis;
-                    return SideThread.call("kha-connect", watcher::isCancelled, () -> {
+                    return DaemonThreads.call("kha-connect", watcher::isCancelled, () -> {
                         socket.connect(new InetSocketAddress(address, Addresses.port(server)), timeout);
                         return socket;
                     });

@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.internal.util.DaemonThreads;
 import io.kha.step.Fleet;
 import io.kha.transport.TransportException;
 import java.util.ArrayDeque;
