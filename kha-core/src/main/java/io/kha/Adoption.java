@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.definition.Sources;
 import io.kha.internal.operations.AdoptionRun;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -38,7 +39,11 @@ final class Adoption {
                         + needs(revision),
                 "take the definition from the cluster's history, and provide what it needs"));
         return new Cluster(
-                found.cluster().draft, Lists.concat(better.stream().toList(), found.warnings()), Map.of(), wording);
+                found.cluster().draft,
+                Lists.concat(better.stream().toList(), found.warnings()),
+                Map.of(),
+                wording,
+                Sources.NONE);
     }
 
     /** Empty if a file is missing, and for one with secrets: no host decides which of this machine's secrets a cluster gets. */

@@ -84,11 +84,13 @@ final class Calls {
     }
 
     <T> T run(String call, String cluster, Kind kind, Work<T> work) {
-        return run(call, cluster, kind, Cancellation.create(), Calls::notBegun, work);
+        return run(call, cluster, kind, Cancellation.create(), notBegun(), work);
     }
 
-    static <T> T notBegun() {
-        throw new KhaException(ErrorCode.CANCELLED, "cancelled while it waited; nothing was changed");
+    static <T> Supplier<T> notBegun() {
+        return () -> {
+            throw new KhaException(ErrorCode.CANCELLED, "cancelled while it waited; nothing was changed");
+        };
     }
 
     /**

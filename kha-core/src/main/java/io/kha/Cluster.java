@@ -27,10 +27,6 @@ public final class Cluster implements JsonDocument {
     private final Map<String, String> dnsNames; // by address
     private final Wording wording;
 
-    Cluster(Draft draft, List<Problem> warnings, Map<String, String> dnsNames, Wording wording) {
-        this(draft, warnings, dnsNames, wording, Sources.NONE);
-    }
-
     Cluster(Draft draft, List<Problem> warnings, Map<String, String> dnsNames, Wording wording, Sources sources) {
         this.sources = sources;
         this.wording = wording;

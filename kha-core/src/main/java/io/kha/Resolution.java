@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.checks.Validation;
+import io.kha.internal.definition.Sources;
 import io.kha.internal.model.Draft;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
@@ -86,7 +87,11 @@ final class Resolution {
                                         + " does not resolve to the address of a host: correct the name or its record, or give the master's address"));
         var resolved = new Host(master.name(), address, master.port());
         return new Cluster(
-                entry.draft.withHosts(host -> resolved), List.of(), Map.of(address, master.address()), entry.wording());
+                entry.draft.withHosts(host -> resolved),
+                List.of(),
+                Map.of(address, master.address()),
+                entry.wording(),
+                Sources.NONE);
     }
 
     private static Optional<String> trouble(List<String> answers, List<String> usable, String family) {
@@ -151,7 +156,7 @@ final class Resolution {
         var problems = Validation.of(draft, Instant.now(), wording);
         InvalidClusterException.throwIfInvalid(
                 title(draft, !dnsNames.isEmpty()), problems, it -> ManifestUrls.coded(it, draft));
-        return new Cluster(draft, problems, dnsNames, wording);
+        return new Cluster(draft, problems, dnsNames, wording, Sources.NONE);
     }
 
     /** A changed copy still knows the names of its secrets, and whether its definition was trusted. */

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.definition.Sources;
 import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
@@ -108,7 +109,7 @@ final class Resources implements AutoCloseable {
                 .network(Cni.bridge("10.244.0.0/16"))
                 .masters(Objects.requireNonNull(master, "master"))
                 .draft();
-        var entry = new Cluster(draft, List.of(), Map.of(), Objects.requireNonNull(wording, "wording"));
+        var entry = new Cluster(draft, List.of(), Map.of(), Objects.requireNonNull(wording, "wording"), Sources.NONE);
         return resolver != null ? Resolution.entry(entry, resolver) : entry;
     }
 

@@ -84,7 +84,13 @@ final class Kubeconfig extends ClusterCommand {
                         + (real
                                 ? ". Try:\n  kubectl --kubeconfig " + target + " --context " + context + " get nodes"
                                 : ". kubectl cannot reach simulated hosts; kha status shows the nodes."),
-                Map.of("file", target.toString(), "context", context, "problems", coded(ErrorCode.CERTIFICATE_PROBLEM, warnings)));
+                Map.of(
+                        "file",
+                        target.toString(),
+                        "context",
+                        context,
+                        "problems",
+                        coded(ErrorCode.CERTIFICATE_PROBLEM, warnings)));
         return Main.DONE;
     }
 }

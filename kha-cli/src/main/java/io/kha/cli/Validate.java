@@ -58,7 +58,9 @@ final class Validate extends Subcommand {
         } else {
             var warnings = untrusted != null
                     ? confined(untrusted)
-                    : coded(ErrorCode.INVALID_DEFINITION, files().validate(login.ssh(terminal().environment())::check));
+                    : coded(
+                            ErrorCode.INVALID_DEFINITION,
+                            files().validate(login.ssh(terminal().environment())::check));
             for (var it : warnings) {
                 terminal().err().println(terminal().shown("warning: " + (untrusted != null ? it : it.problem())));
             }

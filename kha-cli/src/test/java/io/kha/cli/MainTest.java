@@ -361,7 +361,8 @@ class MainTest {
                 .says("--context ada@prod", "also has the credentials of kubernetes-admin@");
         kha(0, "adopt 10.0.0.11 -f ./found.yaml");
         assertEquals(2, Definition.read(folder.resolve("found.yaml")).workers().size());
-        var drilled = kha(0, "drill --yes --parts scheduler --html ./drill.html --json").says("scheduler: put back");
+        var drilled = kha(0, "drill --yes --parts scheduler --html ./drill.html --json")
+                .says("scheduler: put back");
         assertTrue(drilled.json().at("/acts/0/failovers/0/after").isDouble(), drilled::toString);
         assertTrue(Files.size(folder.resolve("drill.html")) > 0);
         kha(1, "drill --parts scheduler --html ./drill.html").says("nobody answered");

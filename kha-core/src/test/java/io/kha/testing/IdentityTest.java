@@ -178,7 +178,8 @@ class IdentityTest {
         site.with(kha -> {
             for (boolean restored : List.of(false, true)) {
                 kha.apply(kha.resetCluster(first)).orThrow();
-                kha.apply(restored ? kha.restore(first, backup) : kha.plan(first)).orThrow();
+                kha.apply(restored ? kha.restore(first, backup) : kha.plan(first))
+                        .orThrow();
                 var status = kha.status(first);
                 assertTrue(status.hosts().stream().allMatch(HostStatus::reachable), status::toString);
                 assertHas("clusters:", kha.access(first).kubeconfig().revealText());

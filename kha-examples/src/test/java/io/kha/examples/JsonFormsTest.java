@@ -115,7 +115,11 @@ class JsonFormsTest {
         ofDrill.setAccessible(true);
         all.add(ofDrill.invoke(null, Simulated.cluster(), (Consumer<Object>) options -> {}));
         var warnings = List.of(Problem.warning("images", "some are unknown", "name them"));
-        all.add(constructed(DownloadReport.class, List.of("kubeadm"), List.of(), List.of(Diagnostic.of(ErrorCode.ADDON_PROBLEM, warnings.get(0)))));
+        all.add(constructed(
+                DownloadReport.class,
+                List.of("kubeadm"),
+                List.of(),
+                List.of(Diagnostic.of(ErrorCode.ADDON_PROBLEM, warnings.get(0)))));
         var index = new Index(cluster.kubernetes(), List.of(), List.of(), List.of(), Map.of(), warnings);
         all.add(constructed(Bundle.class, folder, index));
         addWithParts(all, Collections.newSetFromMap(new IdentityHashMap<>()));
@@ -334,7 +338,8 @@ class JsonFormsTest {
             assertEquals("{\"machine\":\"m1\"}", jackson.write(new Audited()));
             assertEquals("{\"host\":\"m1\",\"step\":\"s\"}", jackson.write(new LoggedIn("m1", "s", PASSWORD)));
             var error = jackson.write(new QuotaException());
-            assertTrue(error.contains("\"limit\":3") && error.contains("retryable") && !error.contains(PASSWORD), error);
+            assertTrue(
+                    error.contains("\"limit\":3") && error.contains("retryable") && !error.contains(PASSWORD), error);
             for (var internal : List.<Event>of(new Downloading("kubeadm"), new Serving("m1", "s"))) {
                 assertEquals(internal.toJson(), jackson.write(internal));
             }

@@ -464,7 +464,11 @@ class BundleTest {
         assertEquals(4, report.failures().size(), report::toString);
         assertEquals(
                 "[checksum-mismatch, download-refused, download-refused, invalid-file, invalid-file, invalid-file]",
-                report.diagnostics().stream().map(it -> it.code().id()).sorted().toList().toString());
+                report.diagnostics().stream()
+                        .map(it -> it.code().id())
+                        .sorted()
+                        .toList()
+                        .toString());
         assertEquals(
                 List.of("etcd 3.5.33 for amd64", "downloads.digests"),
                 report.warnings().stream().map(Problem::where).toList());

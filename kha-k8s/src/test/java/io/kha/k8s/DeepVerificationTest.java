@@ -175,8 +175,11 @@ class DeepVerificationTest {
     @Test
     void anOverloadedApiIsWorthARetry() {
         fleet.failAt(
-                point -> point.op() != null && point.op().describe().endsWith("/pods"), Fault.exit(1, "HTTP 503: busy"));
-        assertEquals(ErrorCode.API_UNAVAILABLE, finds("deep/pods").diagnostics().get(0).code());
+                point -> point.op() != null && point.op().describe().endsWith("/pods"),
+                Fault.exit(1, "HTTP 503: busy"));
+        assertEquals(
+                ErrorCode.API_UNAVAILABLE,
+                finds("deep/pods").diagnostics().get(0).code());
     }
 
     @Test

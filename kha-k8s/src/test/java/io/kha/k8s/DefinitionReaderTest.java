@@ -128,11 +128,14 @@ class DefinitionReaderTest {
                 "ssh: {<<: {user: root}}",
                 "downloads: {versions: {runc: 1.3.0/../a}}"));
         for (var form : forms) {
-            assertEquals("prod", reader.text("more", form.formatted("a.own.test")).read().name());
+            assertEquals(
+                    "prod",
+                    reader.text("more", form.formatted("a.own.test")).read().name());
             Stream.of("other.test#.own.test", "other.test?.own.test", "a.own.test@other.test")
                     .forEach(host -> texts.add(form.formatted(host)));
         }
-        texts.removeIf(text -> !Diagnostics.errors(reader.text("more", text).validate()).isEmpty());
+        texts.removeIf(text ->
+                !Diagnostics.errors(reader.text("more", text).validate()).isEmpty());
         assertEquals(List.of(), texts);
     }
 

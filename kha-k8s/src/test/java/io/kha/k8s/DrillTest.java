@@ -82,7 +82,9 @@ class DrillTest {
         assertTrue(fleet.clock().instant().isBefore(began.plusSeconds(2)));
         assertFalse(report.passed());
         assertTrue(report.toString().contains("cancelled"), report::toString);
-        assertEquals(ErrorCode.CANCELLED, assertThrows(KhaException.class, report::orThrow).code());
+        assertEquals(
+                ErrorCode.CANCELLED,
+                assertThrows(KhaException.class, report::orThrow).code());
         assertTrue(kha.verify(cluster).healthy());
     }
 

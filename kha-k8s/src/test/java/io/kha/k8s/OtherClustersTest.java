@@ -184,7 +184,8 @@ class OtherClustersTest {
     void reportsLeaveOutMastersOfOtherClusters(String note, int taken, int leftOut, @TempDir Path folder) {
         var masters = prod.masters().stream().map(Host::name).toList();
         for (int i = 0; i < taken; i++) {
-            fleet.host(masters.get(i)).write("/var/lib/kha/" + note, String.valueOf(i).repeat(32) + "\n");
+            fleet.host(masters.get(i))
+                    .write("/var/lib/kha/" + note, String.valueOf(i).repeat(32) + "\n");
         }
         try (var kha = Built.kha(fleet)) {
             var status = kha.status(prod);
@@ -193,7 +194,9 @@ class OtherClustersTest {
                     masters.stream().filter(it -> !status.host(it).reachable()).toList());
             assertEquals(leftOut == 1, status.apiVersion().isPresent(), status::toString);
             assertTrue(status.host(prod.workers().get(0).name()).reachable());
-            assertEquals(ErrorCode.OTHER_CLUSTER, kha.verify(prod).diagnostics().get(0).code());
+            assertEquals(
+                    ErrorCode.OTHER_CLUSTER,
+                    kha.verify(prod).diagnostics().get(0).code());
             var missing = kha.diagnose(prod, folder.resolve("zip")).missing().toString();
             assertTrue(missing.contains(masters.get(0)), missing);
         }

@@ -70,7 +70,9 @@ class CancelledApplyTest extends WithSshd {
         Files.createDirectories(folder.resolve("lib"));
         Files.createDirectories(folder.resolve("bin"));
         program("sync", ":");
-        program("systemd-run", "for run; do :; done; d=${run%/*}; setsid flock kha-${d##*/}.service sh \"$run\" >/dev/null 2>&1 &");
+        program(
+                "systemd-run",
+                "for run; do :; done; d=${run%/*}; setsid flock kha-${d##*/}.service sh \"$run\" >/dev/null 2>&1 &");
         program("systemctl", "for u; do :; done; flock -n $u echo ActiveState=inactive || echo ActiveState=active");
         program(
                 "login",

@@ -241,10 +241,11 @@ public final class Gathering {
         wishes.images().forEach(name -> known.add(Needs.full(name)));
         var lacking = needs.lackingForKubeadm(known);
         if (!lacking.isEmpty()) {
-            problems.add(ErrorCode.MISSING_DEPENDENCY.exception("only kubeadm knows the full names of the images " + String.join(", ", lacking)
-                    + ", and it does not run on this machine: run kha on Linux with the hosts' processor, or add the"
-                    + " images that `kubeadm config images list --kubernetes-version v" + cluster.kubernetes()
-                    + "` prints there, with " + Remedy.BUNDLE_IMAGE.in(cluster)));
+            problems.add(ErrorCode.MISSING_DEPENDENCY.exception(
+                    "only kubeadm knows the full names of the images " + String.join(", ", lacking)
+                            + ", and it does not run on this machine: run kha on Linux with the hosts' processor, or add the"
+                            + " images that `kubeadm config images list --kubernetes-version v" + cluster.kubernetes()
+                            + "` prints there, with " + Remedy.BUNDLE_IMAGE.in(cluster)));
         }
         image(pause(Release.of(cluster)), false);
     }

@@ -113,8 +113,9 @@ public final class Probing {
                     what + "the definition has " + pinned,
                     "correct the digest, unless the file is a build of your own");
         } else {
-            gathering.problems.add(ErrorCode.CHECKSUM_MISMATCH.exception(what + "kha has pinned " + pinned + ": check that the server has the original"
-                    + " files; if it is the project's own site, report this to kha's authors"));
+            gathering.problems.add(ErrorCode.CHECKSUM_MISMATCH.exception(
+                    what + "kha has pinned " + pinned + ": check that the server has the original"
+                            + " files; if it is the project's own site, report this to kha's authors"));
         }
     }
 

@@ -23,6 +23,9 @@ final class Problems {
     }
 
     static List<String> messages(List<KhaException> all) {
-        return all.stream().map(it -> String.valueOf(it.getMessage())).distinct().toList();
+        return all.stream()
+                .map(it -> String.valueOf(it.getMessage()))
+                .distinct()
+                .toList();
     }
 }

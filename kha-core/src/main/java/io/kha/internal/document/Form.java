@@ -64,7 +64,9 @@ final class Form<T> {
     }
 
     private static Object cut(Object time) {
-        return time instanceof Optional<?> some ? some.map(Form::cut) : ((Duration) time).truncatedTo(ChronoUnit.MILLIS);
+        return time instanceof Optional<?> some
+                ? some.map(Form::cut)
+                : ((Duration) time).truncatedTo(ChronoUnit.MILLIS);
     }
 
     /** Does nothing for a value of another type. */

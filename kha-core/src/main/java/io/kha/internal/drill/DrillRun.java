@@ -155,8 +155,10 @@ public final class DrillRun {
             var last = target.verify();
             var code = last.healthy() ? ErrorCode.WAIT_TIMED_OUT : Diagnostics.code(last.diagnostics());
             var findings = errors(last).map(Finding::toString).collect(Collectors.joining("; "));
-            events.add(act -> act.problem(code, "the cluster is not healthy " + recovery.toMinutes()
-                    + " minutes after everything was put back, so the drill ended here: " + findings));
+            events.add(act -> act.problem(
+                    code,
+                    "the cluster is not healthy " + recovery.toMinutes()
+                            + " minutes after everything was put back, so the drill ended here: " + findings));
         }
         var ended = target.now();
         return report -> report.act(part, began, ended, act -> events.forEach(event -> event.accept(act)));

@@ -196,7 +196,8 @@ final class Survey {
                 var why = provider == null
                         ? "no Kubernetes API client found: add the module kha-k8s"
                         : "no master has " + ADMIN.path();
-                var cause = (provider == null ? ErrorCode.MISSING_DEPENDENCY : ErrorCode.API_UNAVAILABLE).exception(why);
+                var cause =
+                        (provider == null ? ErrorCode.MISSING_DEPENDENCY : ErrorCode.API_UNAVAILABLE).exception(why);
                 throw new TransportException(TransportException.Kind.UNREACHABLE, host.name(), why, cause);
             };
         }

@@ -77,8 +77,7 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** The administrator's kubeconfig. */
     public Access admin() throws InterruptedException {
         var fleet = masters(List.of(ADMIN));
-        return fromOutside(kubeconfig(fleet)
-                .orElseThrow(() -> ErrorCodes.noMasterHas(fleet, "a control plane")));
+        return fromOutside(kubeconfig(fleet).orElseThrow(() -> ErrorCodes.noMasterHas(fleet, "a control plane")));
     }
 
     /** The nodes' proxies serve nobody else, so others get the address of a master: the first whose apiserver is ready. */

@@ -251,8 +251,10 @@ class SharedKhaTest {
             if (it.event() instanceof Event.CallEnded ended) {
                 told.add(ended.call());
             } else if (it.event() instanceof Event.Began && told.size() == 1) {
-                var status = CompletableFuture.supplyAsync(() -> self.join().status(cluster), r -> new Thread(r).start());
-                assertTrue(status.orTimeout(20, TimeUnit.SECONDS).join().host("w1").reachable());
+                var status =
+                        CompletableFuture.supplyAsync(() -> self.join().status(cluster), r -> new Thread(r).start());
+                assertTrue(
+                        status.orTimeout(20, TimeUnit.SECONDS).join().host("w1").reachable());
                 told.add("unblocked");
             }
         }))) {

@@ -41,7 +41,8 @@ class LibrariesTest {
     void jarsOfBouncyCastleInTwoVersionsAreNamedOnlyIfTheyFail(@TempDir Path folder) throws Exception {
         check(older(folder.resolve("bcutil-jdk18on-1.85.jar"), "Unused.class"));
 
-        var said = refusal(older(folder.resolve("bcutil-jdk18on-1.80.jar"), "org/bouncycastle/openssl/PEMParser.class"));
+        var said =
+                refusal(older(folder.resolve("bcutil-jdk18on-1.80.jar"), "org/bouncycastle/openssl/PEMParser.class"));
 
         assertTrue(said.matches(".*kha-bom.*found .bcprov-.*, bcpkix-.*, bcutil-jdk18on-1.80.jar.*"), said);
     }

@@ -116,8 +116,8 @@ public final class Ownership {
         if (mixedMasters().isEmpty()) {
             return masters.stream().findFirst().map(this::of);
         }
-        var fit = Comparator.<Host>comparingInt(
-                        master -> known(master).size() - undefined(known(master)).size())
+        var fit = Comparator.<Host>comparingInt(master ->
+                        known(master).size() - undefined(known(master)).size())
                 .thenComparingLong(master -> masters.stream()
                         .filter(other -> !of(other).differsFrom(of(master)))
                         .count());

@@ -36,7 +36,9 @@ public final class RestoreAddons {
                 var where = Where.when(
                         cluster -> AllAddons.beforeNodes(cluster).isEmpty(),
                         cluster -> List.copyOf(p.where().apply(cluster)));
-                var hosts = p.where() instanceof Anchored it ? new Anchored(where, it.anchor(), it.before(), it.strict()) : where;
+                var hosts = p.where() instanceof Anchored it
+                        ? new Anchored(where, it.anchor(), it.before(), it.strict())
+                        : where;
                 all.add(between ? new Placement(p.step(), hosts, p.after(), p.rolling(), p.gate()) : p);
             }
         }

@@ -22,8 +22,12 @@ class RefusedAddressTest {
         var request = Request.get("/version");
         var down = through("m1", TransportException.Kind.UNREACHABLE, "no connection");
         var forbidden = through("m1", TransportException.Kind.REFUSED, "no forwarding");
-        assertEquals(ErrorCode.API_UNAVAILABLE, Failure.exception(request, List.of(down)).code());
-        assertEquals(ErrorCode.HOST_REFUSED, Failure.exception(request, List.of(forbidden)).code());
+        assertEquals(
+                ErrorCode.API_UNAVAILABLE,
+                Failure.exception(request, List.of(down)).code());
+        assertEquals(
+                ErrorCode.HOST_REFUSED,
+                Failure.exception(request, List.of(forbidden)).code());
     }
 
     @Test
