@@ -65,7 +65,7 @@ final class Deadlock {
     static Recipe eased(Cluster cluster, List<Placement> given, BiConsumer<String, Anchored> dropped) {
         var all = new ArrayList<>(given);
         all.replaceAll(p -> p.where() instanceof Anchored step && !step.strict()
-                ? new Placement(p.step(), step::apply, p.after(), p.rolling(), p.gate())
+                ? new Placement(p.step(), step.hosts(), p.after(), p.rolling(), p.gate())
                 : p);
         for (int i = 0; i < all.size(); i++) {
             if (given.get(i).where() instanceof Anchored step && !step.strict()) {
