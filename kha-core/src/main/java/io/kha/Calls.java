@@ -84,12 +84,13 @@ final class Calls {
     }
 
     <T> T run(String call, String cluster, Kind kind, Work<T> work) {
-        return run(call, cluster, kind, Cancellation.create(), notBegun(), work);
+        var own = Cancellation.create();
+        return run(call, cluster, kind, own, notBegun(own), work);
     }
 
-    static <T> Supplier<T> notBegun() {
+    static <T> Supplier<T> notBegun(Cancellation own) {
         return () -> {
-            throw new KhaException(ErrorCode.CANCELLED, "cancelled while it waited; nothing was changed");
+            throw own.code().exception("cancelled while it waited; nothing was changed");
         };
     }
 

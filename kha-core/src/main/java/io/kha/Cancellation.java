@@ -76,11 +76,17 @@ public final class Cancellation {
 
     /** Gives an apply that only the deadline has stopped the code for that. */
     Outcome explain(Outcome outcome) {
-        if (!(outcome instanceof Outcome.Cancelled it) || it.reason().isPresent() || isRequested() || !isExpired()) {
+        if (!(outcome instanceof Outcome.Cancelled it)
+                || it.reason().isPresent()
+                || code().equals(ErrorCode.CANCELLED)) {
             return outcome;
         }
         var why = Diagnostics.error(ErrorCode.DEADLINE_EXCEEDED, "", "the deadline has passed: " + it, "apply again");
         return new Outcome.Cancelled(it.changes(), PlanCodes.ended(it.remaining(), List.of(why)));
+    }
+
+    ErrorCode code() {
+        return isExpired() && !isRequested() ? ErrorCode.DEADLINE_EXCEEDED : ErrorCode.CANCELLED;
     }
 
     private boolean isRequested() {

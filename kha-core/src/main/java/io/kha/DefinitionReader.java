@@ -102,12 +102,18 @@ public final class DefinitionReader {
     /** Also allows the {@linkplain #addresses() addresses} in these networks, such as {@code 10.0.7.0/24}, but no DNS name. */
     public DefinitionReader networks(String... cidrs) {
         var networks = Stream.of(cidrs)
-                .map(cidr -> Ip.network(cidr)
-                        .orElseThrow(() -> new IllegalArgumentException("not a network in CIDR form: " + cidr)))
+                .map(cidr -> Ip.network(cidr).orElseThrow(() -> new IllegalArgumentException(cidr + mistake(cidr))))
                 .toList();
         return addresses(text -> Ip.address(text)
                 .filter(address -> networks.stream().anyMatch(network -> network.contains(address)))
                 .isPresent());
+    }
+
+    private static String mistake(String cidr) {
+        return Ip.interfaceAddress(cidr)
+                .map(it -> " has host bits set: for its network, write "
+                        + it.toPrefixBlock().toCanonicalString())
+                .orElse(" is not a network in CIDR form, such as 10.0.7.0/24");
     }
 
     /** Also allows the {@linkplain #addresses() addresses and DNS names} that pass a test. A name is allowed wherever it leads. */
@@ -142,6 +148,7 @@ public final class DefinitionReader {
 
     /** Leaves out keys such as {@code ssh.key} or {@code downloads} with a warning, for a definition that is also used elsewhere. */
     public DefinitionReader ignore(String... keys) {
+        Stream.of(keys).forEach(Confinement::requireKey);
         return allowing(c -> c.ignored = Lists.concat(c.ignored, List.of(keys)));
     }
 

@@ -64,7 +64,7 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode DOWNLOAD_REFUSED = code("download-refused", false);
     /** A download does not have the expected checksum. */
     public static final ErrorCode CHECKSUM_MISMATCH = code("checksum-mismatch", false);
-    /** The cluster has changed since the plan was made. Plan again. */
+    /** The cluster has changed since the plan was made, or the plan was saved with errors. Plan again. */
     public static final ErrorCode STALE_PLAN = code("stale-plan", false);
     /** The plan was made for another definition. */
     public static final ErrorCode OTHER_DEFINITION = code("other-definition", false);

@@ -441,9 +441,9 @@ public final class Kha implements AutoCloseable {
      */
     public DrillReport run(Drill drill, Consumer<? super String> listener, Cancellation cancellation) {
         var own = cancellation.child();
-        return calls.run("run", drill.cluster().name(), Kind.WORKING, own, Calls.notBegun(), it -> {
+        return calls.run("run", drill.cluster().name(), Kind.WORKING, own, Calls.notBegun(own), it -> {
             try (var target = target(it, drill.cluster())) {
-                return new DrillRun(target, drill, listener::accept, own).run();
+                return new DrillRun(target, drill, listener::accept, own, own::code).run();
             }
         });
     }

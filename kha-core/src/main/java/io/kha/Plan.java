@@ -337,7 +337,9 @@ public final class Plan implements JsonDocument {
 
     /** The {@link #problems()} with their codes, in the same order. */
     public List<Diagnostic> diagnostics() {
-        return problems.stream().map(codes::diagnostic).toList();
+        return problems.stream()
+                .map(it -> cluster.sources.located(codes.diagnostic(it)))
+                .toList();
     }
 
     /**
@@ -346,7 +348,7 @@ public final class Plan implements JsonDocument {
      * @throws KhaException if the plan has errors, which are its {@link KhaException#diagnostics()}
      */
     public Plan orThrow() {
-        Problem.requireNone(Diagnostics.errors(diagnostics()));
+        Problem.requireNone(Diagnostics.errors(diagnostics()), saved);
         return this;
     }
 

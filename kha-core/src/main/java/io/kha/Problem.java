@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -57,7 +58,9 @@ public record Problem(Severity severity, String where, String what, String remed
     }
 
     /** Throws an exception with the errors of a plan, if there are any. */
-    static void requireNone(List<Diagnostic> errors) {
+    static void requireNone(List<Diagnostic> found, boolean saved) {
+        var stale = Diagnostics.error(ErrorCode.STALE_PLAN, "plan", "a saved plan keeps its errors", "plan again");
+        var errors = saved && Diagnostics.code(found).retryable() ? Lists.concat(List.of(stale), found) : found;
         if (!errors.isEmpty()) {
             var message = merged(Diagnostics.problems(errors)).stream()
                     .map(problem -> "\n  - " + problem)

@@ -105,6 +105,9 @@ final class Redundancy {
 
     /** Silence alone proves nothing, because the fault may be in kha's own network. */
     private Health withoutApi(Group etcd, Group apiservers) {
+        if (!told(HealthPart.UNBUILT).isEmpty()) {
+            return down("the cluster has not been built");
+        }
         var leader = status.leader(Leader.ETCD);
         boolean witnessed = told(Leader.ETCD).containsValue(false)
                 || status.etcd().stream().anyMatch(member -> !member.healthy().orElse(true))

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,8 +102,11 @@ abstract class ChangingCommand extends ClusterCommand {
     }
 
     private int apply(Kha kha, Plan plan) throws IOException {
-        if (!plan.errors().isEmpty()) {
-            var refusal = new KhaException(plan.diagnostics(), "the plan has errors", null).toMap();
+        try {
+            plan.orThrow();
+        } catch (KhaException e) {
+            var diagnostics = Stream.concat(e.diagnostics().stream(), plan.diagnostics().stream());
+            var refusal = new KhaException(diagnostics.distinct().toList(), "the plan has errors", null).toMap();
             refusal.putAll(Map.of("outcome", "refused", "changes", earlierChanges, "problems", plan.problems()));
             result(plan.summary(), refusal);
             return Main.FAILED;

@@ -199,4 +199,22 @@ class JsonOutputTest {
                 ONE.readTree(process.getInputStream()).path("code").asText());
         assertEquals(143, process.waitFor());
     }
+
+    @Test
+    void aRefusedApplyHasThePositionsOfWarnings_andASavedPlanIsNotRetried() throws IOException {
+        Files.writeString(
+                folder.resolve("cluster.yaml"),
+                "# one master\n{endpoint: {vip: 10.0.0.80}, " + DEFINITION.substring(1));
+        fleet.hosts().forEach(fleet::crash);
+        var all = fails("apply", "refused", ErrorCode.HOST_UNREACHABLE).path("diagnostics");
+        var warning = all.findParents("where").stream()
+                .filter(it -> it.path("where").asText().startsWith("line 2"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(all));
+        assertEquals(2, warning.path("line").asInt());
+        assertTrue(warning.path("where").asText().contains("column " + warning.path("column")), all::toString);
+        assertTrue(warning.path("source").asText().endsWith("cluster.yaml"), all::toString);
+        Files.writeString(folder.resolve("plan.json"), kha(1, "plan").toString());
+        fails("apply ./plan.json", "refused", ErrorCode.STALE_PLAN);
+    }
 }

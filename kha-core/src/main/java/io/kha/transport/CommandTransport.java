@@ -11,8 +11,10 @@ import io.kha.transport.TransportException.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A transport through a client program that starts a command on a host, such as {@code ssh} or {@code docker exec}. kha adds sudo, locks,
@@ -47,12 +49,21 @@ public final class CommandTransport implements Transport {
 
     /** For a client that takes a line for the host's shell, like {@code ssh HOST}. kha appends the line as one argument. */
     public static CommandTransport ofLine(Function<Host, List<String>> client) {
-        return of((host, line) -> new ProcessBuilder(Lists.with(client.apply(host), line)));
+        return of((host, line) -> new ProcessBuilder(Lists.with(arguments(host, client.apply(host)), line)));
     }
 
     /** For a client that takes a program and its arguments, like {@code docker exec -i NAME}. kha appends them. */
     public static CommandTransport ofArguments(Function<Host, List<String>> client) {
-        return ofLine(host -> Lists.concat(client.apply(host), List.of("/bin/sh", "-c")));
+        return ofLine(host -> Lists.concat(arguments(host, client.apply(host)), List.of("/bin/sh", "-c")));
+    }
+
+    /** Without a client, the appended shell would run on this machine. */
+    private static List<String> arguments(Host host, @Nullable List<String> given) {
+        if (given == null || given.isEmpty() || given.stream().anyMatch(Objects::isNull)) {
+            var why = "the client's argument list is empty, null or has a null: return the program and its arguments";
+            throw new TransportException(Kind.REFUSED, host.name(), why);
+        }
+        return given;
     }
 
     /** For any other client: the function gets a line for the host's shell, which has no secrets. It must not redirect the streams. */

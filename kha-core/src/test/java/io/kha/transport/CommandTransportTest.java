@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -98,6 +99,15 @@ class CommandTransportTest {
             connection.close();
             assertEquals(-1, peer.getInputStream().read());
             fails(Kind.UNREACHABLE, "closed", () -> connection.tunnel(host.address(), server.getLocalPort()));
+        }
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // a user's mistake
+    void withoutAClientNothingRuns() {
+        for (var given : Arrays.<List<String>>asList(List.of(), null, Arrays.asList("false", null))) {
+            refused(Kind.REFUSED, "argument list", CommandTransport.ofLine(h -> given));
+            refused(Kind.REFUSED, "argument list", CommandTransport.ofArguments(h -> given));
         }
     }
 }

@@ -114,6 +114,21 @@ class DefinitionReaderTest {
     }
 
     @Test
+    void theCallersMistakesAreNamed() {
+        assertEquals(
+                "10.0.7.1/24 has host bits set: for its network, write 10.0.7.0/24",
+                assertThrows(IllegalArgumentException.class, () -> READER.networks("10.0.7.1/24"))
+                        .getMessage());
+        for (var key : List.of("ssh.keys", "ssh.", "", "download", "downloads.mirror.a")) {
+            assertThrows(IllegalArgumentException.class, () -> READER.ignore(key), key);
+            assertThrows(IllegalArgumentException.class, () -> READER.allow(key), key);
+        }
+        assertEquals(
+                READER.read(),
+                READER.ignore("downloads", "ssh.address", "pools[0].labels").read());
+    }
+
+    @Test
     void anotherSpellingIsRefusedToo() {
         var reader = READER.allow("downloads.mirror", "downloads.sites", "downloads.proxy", "ssh.jump", "ssh.address")
                 .addresses(name -> name.endsWith(".own.test"));

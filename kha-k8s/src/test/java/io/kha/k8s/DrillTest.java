@@ -18,7 +18,10 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Programs;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Op;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -157,5 +160,17 @@ class DrillTest {
         for (var given : List.of("<b>passed", "<script>", "<i>", "<u>")) {
             assertFalse(report.toHtml().contains(given), given);
         }
+    }
+
+    @Test
+    void aDeadlineAndAFailedOperationHaveTheirCodes() {
+        var drill = kha.drill(cluster, d -> d.parts(Drill.SCHEDULER));
+        var late = kha.run(drill, line -> {}, Cancellation.after(Duration.ZERO));
+        assertEquals(
+                ErrorCode.DEADLINE_EXCEEDED,
+                assertThrows(KhaException.class, late::orThrow).code());
+        fleet.failAt(point -> point.op() instanceof Op.Exec, Fault.exit(1, "does not stop"));
+        var failed = assertThrows(KhaException.class, kha.run(drill)::orThrow);
+        assertEquals(ErrorCode.OPERATION_FAILED, failed.code(), failed::getMessage);
     }
 }

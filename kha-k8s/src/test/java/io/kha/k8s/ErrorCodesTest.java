@@ -24,6 +24,8 @@ import io.kha.MaintenanceWindow;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.RunFailedException;
+import io.kha.Secret;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
@@ -41,6 +43,8 @@ import io.kha.transport.Read;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -106,6 +110,7 @@ class ErrorCodesTest extends WithSeededHosts {
         try (var other = failing(host -> kind)) {
             var refused = other.plan(cluster);
             assertEquals(retryable, thrown(code, () -> other.apply(refused)).retryable());
+            thrown(retryable ? ErrorCode.STALE_PLAN : code, () -> other.apply(Plan.read(cluster, refused.toJson())));
             assertEquals(
                     refused.diagnostics(), Plan.read(cluster, refused.toJson()).diagnostics());
             for (var each : List.of(plan, Plan.read(cluster, plan.toJson()))) {
@@ -159,6 +164,19 @@ class ErrorCodesTest extends WithSeededHosts {
     void bareHostsAreNotBuilt() {
         thrown(ErrorCode.NOT_BUILT, () -> kha.access(cluster));
         thrown(ErrorCode.NOT_BUILT, kha.verify(cluster)::orThrow);
+        assertEquals(
+                "API DOWN: the cluster has not been built",
+                kha.status(cluster).health().toString());
+    }
+
+    @Test
+    void aClusterThatLostAllItsDataIsNotCalledUnbuilt() {
+        running(c -> {});
+        for (var member : cluster.etcdMembers()) {
+            fleet.host(member.name()).stop(EtcdUnit.NAME);
+            fleet.host(member.name()).delete("/var/lib/etcd");
+        }
+        assertEquals("etcd has no quorum", kha.status(cluster).health().reason());
     }
 
     @Test
@@ -289,9 +307,36 @@ class ErrorCodesTest extends WithSeededHosts {
     void unreachableMastersAreNotTakenForBareOnes() {
         try (var other = failing(host -> TransportException.Kind.UNREACHABLE)) {
             for (var call : List.<Executable>of(
-                    () -> other.access(cluster), () -> other.access(cluster, "ann", Duration.ofHours(1)))) {
+                    () -> other.access(cluster),
+                    () -> other.access(cluster, "ann", Duration.ofHours(1)),
+                    () -> other.backup(cluster, Backup.at(folder.resolve("backup"))))) {
                 var message = thrown(ErrorCode.HOST_UNREACHABLE, call).getMessage();
                 assertTrue(message.startsWith("no master of prod answers"), message);
+            }
+        }
+    }
+
+    @Test
+    void aStepThatIsNeverSatisfiedIsNotBlamedOnTheHost() {
+        var plan = planOf(() -> Decision.change("always", List.of(new Op.Remove("/opt/gpu"))));
+        var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
+        assertTrue(failed.failure().remedy().startsWith("correct the step"), failed::toString);
+    }
+
+    @Test
+    void theCausesOfATransportAreMasked() {
+        var secret = "hunter2-of-the-registry";
+        var defined = cluster.with(c -> c.images(i -> i.login("registry.example.org", "ann", Secret.of(secret))));
+        Transport leaking = host -> {
+            var cause = new IOException("no tunnel", new IOException("tried " + secret));
+            throw new TransportException(TransportException.Kind.UNREACHABLE, host.name(), "down", cause);
+        };
+        try (var other = Kha.over(leaking)) {
+            for (var call : List.<Executable>of(() -> other.access(defined), () -> other.takeOver(defined))) {
+                var trace = new StringWriter();
+                thrown(ErrorCode.HOST_UNREACHABLE, call).printStackTrace(new PrintWriter(trace));
+                assertTrue(trace.toString().contains("tried "), trace::toString);
+                assertFalse(trace.toString().contains(secret), trace::toString);
             }
         }
     }

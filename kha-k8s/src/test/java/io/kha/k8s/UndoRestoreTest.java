@@ -12,6 +12,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.ErrorCode;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Hosts;
@@ -27,9 +28,11 @@ import io.kha.Secret;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.Sample;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -492,5 +495,20 @@ class UndoRestoreTest {
         lacks(kha.restore(cluster.with(c -> c.kubernetes("1.36.3")), backup).errors(), "resetCluster");
         applied(kha.restore(cluster, backup));
         has();
+    }
+
+    @Test
+    void aRestoreIsNotGivenUpWhileItsScriptStopsTheControlPlane() {
+        var backup = backedUp();
+        stopAt("end-control-plane", hosts, kha.restore(cluster, backup));
+        var runs = HostParts.of(host(1)).runs;
+        runs.begin("end-control-plane", "of the cancelled restore");
+        assertEquals(
+                ErrorCode.HOST_BUSY,
+                assertThrows(KhaException.class, kha.undoRestore(cluster)::orThrow)
+                        .code());
+        runs.end("end-control-plane", new CommandAnswer(0, "", ""));
+        applied(kha.undoRestore(cluster));
+        has("later");
     }
 }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an untrusted definition may use of this machine; at first nothing. Codecs get it only through {@link ReadContext}. */
@@ -29,6 +30,19 @@ public final class Confinement extends Copyable<Confinement> {
     public Predicate<String> addresses = any -> false;
     public List<String> allowed = List.of();
     public List<String> ignored = List.of();
+
+    /** Refuses a key that no definition can have. */
+    public static void requireKey(String key) {
+        var shape = Shape.of(Stream.of(Settings.CLUSTER.schema()));
+        boolean known = false;
+        for (var name : key.split("\\.|(?=\\[)", -1)) {
+            known = shape.knows(name);
+            shape = name.matches("\\[\\d+]") ? shape.item() : shape.field(name);
+        }
+        if (!known && !ALLOWABLE.matcher(key).matches()) { // only hosts have ssh.address
+            throw new IllegalArgumentException(key + " is not a key of a definition, such as ssh.key or downloads");
+        }
+    }
 
     /** Whether a key's value is to be read. If not, the context is told why. */
     boolean admits(Value value, ReadContext context) {

@@ -71,7 +71,8 @@ final class ReadContext {
             Purpose purpose,
             @Nullable Confinement confinement) {
         this.confinement = confinement;
-        this.sources = new Sources(new HashMap<>(), new HashMap<>(), new ArrayList<>(), confinement != null);
+        this.sources =
+                new Sources(new HashMap<>(), new HashMap<>(), new ArrayList<>(), new HashMap<>(), confinement != null);
         this.wording = wording;
         this.purpose = purpose;
         this.secrets = secrets;
@@ -225,9 +226,9 @@ final class ReadContext {
         var where = problem.where().isEmpty() ? at : at + ", " + problem.where();
         var position = located(it.position());
         var source = Layer.TEXT.equals(position.layer()) ? "" : String.valueOf(position.layer());
-        return new Located(
-                Diagnostic.of(it.code(), problem).at(source, position.line(), position.column()),
-                new Problem(problem.severity(), where, problem.what(), problem.remedy()));
+        var diagnostic = Diagnostic.of(it.code(), problem).at(source, position.line(), position.column());
+        sources.positions().put(Shown.visible(where), diagnostic);
+        return new Located(diagnostic, new Problem(problem.severity(), where, problem.what(), problem.remedy()));
     }
 
     /** Reports a missing key, unless a problem of the key itself explains why the key is missing. */

@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Secret;
 import io.kha.internal.model.Draft;
 import io.kha.internal.pki.PemText;
@@ -14,12 +15,18 @@ import java.util.Map;
  * @param names the text of each such name by its setting, such as {@code pki.clusterCa.key.env}
  * @param paths the text of each path by its absolute form
  * @param origins where each content came from
+ * @param positions a problem with its position as data, by its {@code where} with the position in words
  * @param confined whether the document was not trusted
  */
-public record Sources(Map<String, String> names, Map<String, String> paths, List<Origin> origins, boolean confined)
+public record Sources(
+        Map<String, String> names,
+        Map<String, String> paths,
+        List<Origin> origins,
+        Map<String, Diagnostic> positions,
+        boolean confined)
         implements SecretReferences {
     /** Of a cluster that a program has built. */
-    public static final Sources NONE = new Sources(Map.of(), Map.of(), List.of(), false);
+    public static final Sources NONE = new Sources(Map.of(), Map.of(), List.of(), Map.of(), false);
 
     private static final VarHandle OF_CLUSTER = Draft.field("sources", Sources.class);
 
@@ -35,9 +42,15 @@ public record Sources(Map<String, String> names, Map<String, String> paths, List
         return (Sources) OF_CLUSTER.get(cluster);
     }
 
+    /** Adds the position to a warning of the document. */
+    public Diagnostic located(Diagnostic it) {
+        var at = positions.getOrDefault(it.where(), it);
+        return it.at(at.source().orElse(""), at.line().orElse(0), at.column().orElse(0));
+    }
+
     /** What still holds after a program has changed any settings. */
     public Sources afterChange() {
-        return new Sources(Map.of(), Map.of(), origins, confined);
+        return new Sources(Map.of(), Map.of(), origins, Map.of(), confined);
     }
 
     /** Goes by the content, because a program may have replaced the secret, or moved its add-on. Empty if no name fits. */

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,6 +47,7 @@ public final class DrillRun {
     private final Drill drill;
     private final Consumer<String> listener;
     private final Cancellation cancellation;
+    private final Supplier<ErrorCode> whyCancelled;
     private final Switches switches;
     private final Map<String, ErrorCode> problems = new LinkedHashMap<>();
     private final List<ClusterStatus> leaders = new ArrayList<>();
@@ -53,11 +55,17 @@ public final class DrillRun {
     private boolean healthy = true;
     private Optional<Health> health = Optional.empty();
 
-    public DrillRun(DrillTarget target, Drill drill, Consumer<String> listener, Cancellation cancellation) {
+    public DrillRun(
+            DrillTarget target,
+            Drill drill,
+            Consumer<String> listener,
+            Cancellation cancellation,
+            Supplier<ErrorCode> whyCancelled) {
         this.target = target;
         this.drill = drill;
         this.listener = listener;
         this.cancellation = cancellation;
+        this.whyCancelled = whyCancelled;
         this.switches = new Switches(target, drill);
     }
 
@@ -94,7 +102,7 @@ public final class DrillRun {
         try {
             for (var part : drill.parts()) {
                 if (cancellation.isCancelled()) {
-                    problems.put("the drill was cancelled before the part " + part, ErrorCode.CANCELLED);
+                    problems.put("the drill was cancelled before the part " + part, whyCancelled.get());
                     break;
                 }
                 acts.add(act(part, users));
@@ -150,7 +158,7 @@ public final class DrillRun {
                 .isPresent();
         if (!healthy && cancellation.isCancelled()) {
             events.add(act -> act.problem(
-                    ErrorCode.CANCELLED, "the drill was cancelled before the cluster was seen healthy again"));
+                    whyCancelled.get(), "the drill was cancelled before the cluster was seen healthy again"));
         } else if (!healthy) {
             var last = target.verify();
             var code = last.healthy() ? ErrorCode.WAIT_TIMED_OUT : Diagnostics.code(last.diagnostics());

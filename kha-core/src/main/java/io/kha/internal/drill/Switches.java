@@ -10,7 +10,6 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.Templates;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import io.kha.transport.TransportException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,7 +75,7 @@ final class Switches {
     private void keep(Stopped each) throws InterruptedException {
         try {
             target.execute(each.host(), run("keep", each.what()));
-        } catch (TransportException e) {
+        } catch (KhaException e) {
             throw ErrorCode.OPERATION_FAILED.exception(
                     each.host().name() + " was not reached in time and starts "
                             + each.what().name() + " by itself: " + e.getMessage(),

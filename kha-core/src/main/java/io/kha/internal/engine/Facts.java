@@ -130,8 +130,7 @@ final class Facts {
         var why = message.startsWith(named) ? message.substring(named.length()) : message;
         silent(host, trouble.code(), why);
         of(host).kind = trouble.kind();
-        var masked = redactor.masked(why);
-        of(host).trouble = masked.equals(why) ? trouble : new TransportException(trouble.kind(), host.name(), masked);
+        of(host).trouble = redactor.masked(trouble);
     }
 
     /** The {@link #silence} as an exception. */

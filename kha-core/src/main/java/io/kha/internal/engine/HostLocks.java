@@ -1,6 +1,8 @@
 package io.kha.internal.engine;
 
+import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.transport.Batch;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -14,7 +16,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Locks hosts and changes them outside of a plan. */
-public record HostLocks(Connections connections) {
+public record HostLocks(Connections connections, Cluster cluster) {
     /**
      * Stops other runs that write to hosts.
      *
@@ -40,7 +42,7 @@ public record HostLocks(Connections connections) {
         for (var host : hosts) {
             connections.tasks().submit(host, how.apply(host), (epoch, trouble) -> {
                 if (trouble != null) {
-                    failures.put(host, trouble);
+                    failures.put(host, Redactor.of(cluster).masked(trouble));
                 }
             });
         }
@@ -50,9 +52,12 @@ public record HostLocks(Connections connections) {
 
     /** Carries out operations on a host, which stays locked until {@link #release()}. */
     public void execute(Host host, Op... ops) throws InterruptedException {
-        for (var result : attempt(host, ops)) {
+        var results = attempt(host, ops);
+        for (int i = 0; i < results.size(); i++) {
+            var result = results.get(i);
             if (!result.ok()) {
-                throw failure(host, result);
+                var said = Redactor.of(cluster).clean(result.err() + " " + result.out());
+                throw ErrorCodes.ofFailed(ops[i], result).exception(host.name() + ": " + said.strip());
             }
         }
     }
@@ -70,7 +75,7 @@ public record HostLocks(Connections connections) {
                         () -> connections.execute(host, new Batch(List.of(ops), List.of(), epoch.run()), Watch.NONE),
                         (reply, trouble) -> {
                             if (trouble != null) {
-                                failures.add(trouble);
+                                failures.add(Redactor.of(cluster).masked(trouble));
                             } else if (reply != null) {
                                 results.addAll(reply.results());
                             }
@@ -84,11 +89,6 @@ public record HostLocks(Connections connections) {
         if (!failures.isEmpty()) {
             throw failures.iterator().next();
         }
-    }
-
-    private static TransportException failure(Host host, OpResult result) {
-        return new TransportException(
-                TransportException.Kind.PROTOCOL, host.name(), (result.err() + " " + result.out()).strip());
     }
 
     public void release() {

@@ -27,6 +27,9 @@ import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
+import io.kha.transport.TransportException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -292,6 +295,18 @@ public final class Redactor {
     /** Returns the text without secrets, for callers that escape its control characters. */
     public String masked(String text) {
         return SecretRule.masked(text, secrets(text));
+    }
+
+    /** Loggers print causes too. If any has a secret, one exception with the masked stack trace replaces them. */
+    TransportException masked(TransportException e) {
+        var trace = new StringWriter();
+        e.printStackTrace(new PrintWriter(trace));
+        var shown = masked(trace.toString());
+        var why = String.valueOf(e.getMessage()).replaceFirst("^" + Pattern.quote(e.host() + ": "), "");
+        return shown.equals(trace.toString())
+                ? e
+                : new TransportException(
+                        e.kind(), e.host(), masked(why), e.code().exception(shown));
     }
 
     private BitSet secrets(String text) {

@@ -93,15 +93,16 @@ final class SecondCheck {
             var logged = facts.find(host, read) instanceof CommandAnswer answer ? answer.out() : "";
             var errors = new LastErrors(host.name(), started, logged);
             var said = "the step still finds something to change: " + change.reason();
+            var remedy = Harmless.isOwn(node.step())
+                    ? "something on the host reverted the change: find what does that, then plan again"
+                    : "correct the step, so that it is satisfied after its operations, then plan again";
             idle.accept(host);
             failure.of(
                     ErrorCode.OPERATION_FAILED,
                     node,
                     change.ops().get(0).describe(),
                     errors.hasCause() ? said + "\n" + errors.text() : said,
-                    errors.hasCause()
-                            ? Remedies.of(errors.text())
-                            : "something on the host reverted the change: find what does that, then plan again");
+                    errors.hasCause() ? Remedies.of(errors.text()) : remedy);
         };
         if (started.isEmpty()) {
             fail.run();

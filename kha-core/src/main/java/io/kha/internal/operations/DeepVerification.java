@@ -88,7 +88,7 @@ public final class DeepVerification {
             throw ErrorCode.API_UNAVAILABLE.exception("no master has an apiserver that is ready");
         }
         // No drain meets these pods, and whatever has their label is left over, not another run's.
-        new HostLocks(target.engine().connections()).lock(fleet.answering(cluster.masters()));
+        new HostLocks(target.engine().connections(), cluster).lock(fleet.answering(cluster.masters()));
         var opened = target.toApi(masters.get(0), 1);
         try {
             var objects = new ProbeObjects(

@@ -71,14 +71,14 @@ public record DrillTarget(
     /**
      * Carries out operations on a host, which stays locked until {@link #close()}.
      *
-     * @throws TransportException if the host does not answer, another writer has locked it, or an operation fails
+     * @throws io.kha.KhaException if the host does not answer, another writer has locked it, or an operation fails
      */
     public void execute(Host host, Op... ops) throws InterruptedException {
         locks().execute(host, ops);
     }
 
     private HostLocks locks() {
-        return new HostLocks(engine.connections());
+        return new HostLocks(engine.connections(), cluster);
     }
 
     /** Whether the hosts are simulated. Then time passes only by {@link #pause}, and nothing may happen on other threads. */

@@ -37,7 +37,7 @@ public final class TakeOver {
                 .filter(host -> !cluster.outForRepair().contains(host))
                 .filter(host -> !cluster.leaving().contains(host) || Ownership.isOurs(host, fleet))
                 .toList();
-        var failed = new HostLocks(engine.connections()).takeOver(hosts);
+        var failed = new HostLocks(engine.connections(), cluster).takeOver(hosts);
         if (!failed.isEmpty()) {
             var reasons = new ArrayList<String>();
             failed.forEach((host, why) -> reasons.add(host.name() + " (" + why.getMessage() + ")"));

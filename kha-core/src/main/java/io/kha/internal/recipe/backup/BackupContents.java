@@ -148,6 +148,9 @@ public record BackupContents(
     public static Seen source(Fleet fleet) {
         var cluster = fleet.cluster();
         var masters = masters(fleet).stream().map(fleet::seen).toList();
+        if (fleet.answering(cluster.masters()).isEmpty()) {
+            throw ErrorCodes.noMasterHas(fleet, "the keys");
+        }
         if (masters.isEmpty()) {
             throw ErrorCodes.lacking(
                     fleet,

@@ -260,7 +260,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 .anyMatch(list -> members.stream().anyMatch(host -> !list.mayHave(host, fleet.cluster())));
     }
 
-    private static boolean isBare(Fleet fleet) {
+    static boolean isBare(Fleet fleet) {
         var cluster = fleet.cluster();
         return !cluster.etcdMembers().isEmpty()
                 && cluster.etcdMembers().stream()

@@ -4,11 +4,15 @@ import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Leader;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.AsksFurther;
+import io.kha.internal.step.HealthPart;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -45,6 +49,10 @@ public final class EtcdPart implements StatusPart, AsksFurther {
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             wanted.put(host, List.copyOf(ofStrangers(host, fleet).values()));
+        }
+        if (noneHasData(fleet)) {
+            var marks = List.<Read<?>>of(Read.file(Notes.ETCD_FORMED), Roles.KUBELET, Roles.ADMIN);
+            fleet.answering(fleet.cluster().hosts()).forEach(host -> wanted.put(host, marks));
         }
         wanted.values().removeIf(List::isEmpty);
         return wanted;
@@ -89,6 +97,9 @@ public final class EtcdPart implements StatusPart, AsksFurther {
                 status.member(name).healthy(seen.get(read).ok());
             }
         });
+        if (noneHasData(fleet) && EtcdCheck.isBare(fleet)) {
+            status.instance(HealthPart.UNBUILT, seen.host().name(), false);
+        }
     }
 
     /** The member's name from the member list, or else the host whose member says that it has this ID. */
@@ -107,6 +118,13 @@ public final class EtcdPart implements StatusPart, AsksFurther {
     private static EtcdStatus status(Host host, Fleet fleet) {
         var member = EtcdMember.of(host, fleet);
         return EtcdStatus.of(fleet.seen(host).get(member.statusRead()));
+    }
+
+    private static boolean noneHasData(Fleet fleet) {
+        var members = fleet.cluster().etcdMembers();
+        return !members.isEmpty()
+                && noneRuns(fleet)
+                && members.stream().noneMatch(host -> EtcdData.exists(fleet.seen(host), fleet.cluster()));
     }
 
     private static boolean noneRuns(Fleet fleet) {

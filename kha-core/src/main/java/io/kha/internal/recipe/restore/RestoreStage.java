@@ -29,6 +29,7 @@ import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
@@ -37,6 +38,7 @@ import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +48,8 @@ import java.util.Set;
 
 /** One stage of a restore on a host. Each ends on all hosts before the next begins. */
 record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId, Destructive, Disruptive {
+    private static final Read.Run STOPPING = new Read.Run("end-control-plane");
+
     @Override
     public StepId stepId() {
         return switch (stage) {
@@ -89,7 +93,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
         var reads = new ArrayList<>(Roles.reads());
         reads.addAll(List.of(Restore.NOTE, RestoreProgress.BEGUN));
         if (stage == Restore.Stage.SERVING) {
-            reads.add(Apiservers.MANIFEST);
+            reads.addAll(List.of(Apiservers.MANIFEST, STOPPING));
         }
         Components.of(scope.cluster()).units(scope.host()).forEach(unit -> reads.add(new Read.Unit(unit)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
@@ -141,6 +145,17 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
     private Optional<Decision> refusal(RestoreProgress progress) {
         var fleet = progress.fleet();
         var committed = progress.isCommitted(restore.id());
+        // Giving up stops nothing, so it would not join this script, which would end what it starts.
+        if (restore.kind() == Restore.Kind.GIVE_UP && !committed) {
+            var now = PlannedFleet.advisory(fleet);
+            for (var master : now.answering(fleet.cluster().masters())) {
+                if (now.seen(master).get(STOPPING).status() == RunState.Status.RUNNING) {
+                    var what = "the restore is still stopping the control plane";
+                    return Optional.of(ErrorCodes.refused(
+                            fleet, ErrorCode.HOST_BUSY, master.name(), what, "plan again in a minute"));
+                }
+            }
+        }
         // After a restore has ended, an empty folder is the usual reason for the next one.
         var disks = !committed
                         && (restore.kind() != Restore.Kind.RESTORE

@@ -10,6 +10,7 @@ import io.kha.transport.OpResult;
  * done; whether what exists is what was meant is for the step's second look.
  */
 public final class Change {
+    private static final int LIMIT = 4096;
     private final RetriedRequests reach;
 
     public Change(RetriedRequests reach) {
@@ -25,8 +26,8 @@ public final class Change {
             return new OpResult(0, "", "");
         }
         var message = Doc.parse(answer.body()).text("message");
-        return new OpResult(
-                1, "", end("HTTP " + answer.status() + ": " + (message.isEmpty() ? answer.body() : message)));
+        var status = "HTTP " + answer.status() + ": ";
+        return new OpResult(1, "", status + end(message.isEmpty() ? answer.body() : message, LIMIT - status.length()));
     }
 
     private static boolean already(Op.Api op, ApiAnswer answer) {
@@ -36,6 +37,10 @@ public final class Change {
     }
 
     static String end(String text) {
-        return text.length() <= 4096 ? text : text.substring(text.length() - 4096);
+        return end(text, LIMIT);
+    }
+
+    private static String end(String text, int limit) {
+        return text.substring(Math.max(0, text.length() - limit));
     }
 }

@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.ErrorCode;
 import io.kha.internal.objects.DryRun;
+import io.kha.internal.step.ErrorCodes;
+import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
+import io.kha.transport.Content;
 import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
@@ -29,6 +33,20 @@ class RetriedRequestsTest {
     void anApiserverThatHasJustStartedIsAskedAgain() throws Exception {
         assertEquals(200, asked("GET", 403, 503, 429, 200));
         assertEquals(201, asked("POST", 403, 429, 201));
+    }
+
+    @Test
+    void aLongErrorKeepsItsStatus() throws Exception {
+        var verbose = new Scripted() {
+            @Override
+            public ApiAnswer ask(Request request) {
+                return new ApiAnswer(503, "busy ".repeat(2000));
+            }
+        };
+        var op = ObjectOps.apply("apply", "/api/v1/namespaces/a", Content.of("{}"));
+        var result = new Change(new RetriedRequests(verbose, Duration.ZERO)).carryOut(op, () -> {});
+        assertEquals(ErrorCode.API_UNAVAILABLE, ErrorCodes.ofFailed(op, result));
+        assertEquals(4096, result.err().length());
     }
 
     @Test
