@@ -77,8 +77,8 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <!-- JUnit makes an extension of the fixtures by reflection. -->
-        <configuration><argLine>${argLine} --add-opens io.kha.core/io.kha.fixtures=ALL-UNNAMED</argLine></configuration>
+        <!-- JUnit makes an extension of the fixtures by reflection, and one test replaces the adapter of the MDC. -->
+        <configuration><argLine>${argLine} --add-opens io.kha.core/io.kha.fixtures=ALL-UNNAMED --add-opens org.slf4j/org.slf4j=io.kha.core</argLine></configuration>
       </plugin>
     </plugins>
   </build>
