@@ -29,9 +29,6 @@ final class Calls {
     private static final Set<ErrorCode> STOPPED =
             Set.of(ErrorCode.CANCELLED, ErrorCode.INTERRUPTED, ErrorCode.DEADLINE_EXCEEDED);
 
-    /** These change nothing and hand out no keys, and are needed most when the masters are in doubt. */
-    private static final Set<String> REPORTS = Set.of("status", "verify", "diagnose");
-
     interface Work<T> {
         T run(Resources resources) throws InterruptedException;
     }
@@ -41,9 +38,27 @@ final class Calls {
         READING,
         /** The same without a definition, so any cluster is the right one. */
         FINDING,
+        /** Reads and hands out no keys, and is needed most when the masters are in doubt. */
+        REPORTING,
         WORKING,
+        /** A report that runs commands on the hosts. */
+        DIAGNOSING,
         /** Makes or applies a plan, whose steps decide about hosts of other clusters. */
-        PLANNING
+        PLANNING;
+
+        Owners owners() {
+            // Without a definition there is no name that a host could differ from.
+            return this == FINDING ? new Owners() {} : new HostOwners(this == REPORTING || this == DIAGNOSING);
+        }
+
+        boolean onlyReads() {
+            return this == READING || this == FINDING || this == REPORTING;
+        }
+
+        /** The others, such as a drill, have to undo what they have started. */
+        boolean stopsAtOnce() {
+            return onlyReads() || this == PLANNING;
+        }
     }
 
     private final Transport transport;
@@ -73,6 +88,14 @@ final class Calls {
 
     <T> T read(String call, Cluster cluster, Work<T> work) {
         return run(call, name(cluster), Kind.READING, work);
+    }
+
+    <T> T report(String call, Cluster cluster, Work<T> work) {
+        return run(call, name(cluster), Kind.REPORTING, work);
+    }
+
+    <T> T diagnose(Cluster cluster, Work<T> work) {
+        return run("diagnose", name(cluster), Kind.DIAGNOSING, work);
     }
 
     <T> T work(String call, Cluster cluster, Work<T> work) {
@@ -108,7 +131,7 @@ final class Calls {
                 throw new KhaException(ErrorCode.INVALID_CALL, "this Kha is closed: create a new one");
             }
             var run = id + "-" + count.incrementAndGet();
-            return traced(call, cluster, run, () -> inTurn(call, run, kind, own, notBegun, work));
+            return traced(call, cluster, run, () -> inTurn(run, kind, own, notBegun, work));
         } finally {
             running.remove(Thread.currentThread());
         }
@@ -155,18 +178,15 @@ final class Calls {
         return result instanceof KhaException e ? e.code() : result instanceof Throwable ? ErrorCode.UNKNOWN : null;
     }
 
-    private <T> T inTurn(String call, String run, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
+    private <T> T inTurn(String run, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
         try {
             var resources = turn(kind, own);
             if (resources == null) {
                 return notBegun.get();
             }
             try {
-                // Without a definition there is no name that a host could differ from.
-                var owners = kind == Kind.FINDING ? new Owners() {} : new HostOwners(REPORTS.contains(call));
-                resources.engine().beginCall(run, owners, kind == Kind.PLANNING || kind == Kind.FINDING);
-                // A working call, such as a drill, has to undo what it has started.
-                resources.engine().connections().cancelWhen(() -> kind != Kind.WORKING && own.isCancelled());
+                resources.engine().beginCall(run, kind.owners(), kind == Kind.PLANNING || kind == Kind.FINDING);
+                resources.engine().connections().cancelWhen(() -> kind.stopsAtOnce() && own.isCancelled());
                 return closed ? notBegun.get() : work.run(resources);
             } catch (CancelledException e) {
                 return notBegun.get();
@@ -184,7 +204,7 @@ final class Calls {
 
     /** Null if the call is cancelled meanwhile. A reading call prefers the main resources too, whose connections are usually open. */
     private @Nullable Resources turn(Kind kind, Cancellation own) throws InterruptedException {
-        var awaited = kind == Kind.READING || kind == Kind.FINDING ? spare : main;
+        var awaited = kind.onlyReads() ? spare : main;
         while (!main.turn.tryAcquire(0, TimeUnit.SECONDS)) {
             if (own.isCancelled()) {
                 return null;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -128,6 +129,10 @@ public final class Definition {
     }
 
     static Cluster cluster(DefinitionText definition, Wording wording) {
+        return cluster(definition, wording, warning -> {});
+    }
+
+    static Cluster cluster(DefinitionText definition, Wording wording, Consumer<Diagnostic> warnings) {
         var draft = draft(definition);
         var found = definition.problems(draft);
         var errors = Diagnostics.errors(found.stream().map(Located::diagnostic).toList());
@@ -137,6 +142,7 @@ public final class Definition {
             var coded = errors.stream().map(it -> ManifestUrls.coded(it, draft)).toList();
             throw new InvalidClusterException(coded, shown.toList(), definition.name());
         }
+        found.forEach(it -> warnings.accept(it.diagnostic()));
         return new Cluster(draft, problems, Map.of(), wording, definition.sources());
     }
 

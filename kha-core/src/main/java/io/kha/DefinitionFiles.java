@@ -6,6 +6,7 @@ import io.kha.internal.definition.Purpose;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -88,6 +89,16 @@ public final class DefinitionFiles {
     public List<Problem> validate(Function<Cluster, List<Problem>> further) {
         var cluster = read(Purpose.VALIDATE);
         return Lists.concat(cluster.warnings(), further.apply(cluster));
+    }
+
+    /** The warnings of {@link #validate(Function)}, with their codes, files, lines and columns as data. */
+    public List<Diagnostic> diagnostics(Function<Cluster, List<Problem>> further) {
+        var found = new ArrayList<Diagnostic>();
+        var definition = DefinitionText.read(files, secrets, wording, Purpose.VALIDATE);
+        for (var problem : further.apply(Definition.cluster(definition, wording, found::add))) {
+            found.add(Diagnostic.of(ErrorCode.INVALID_DEFINITION, problem));
+        }
+        return List.copyOf(found);
     }
 
     /**

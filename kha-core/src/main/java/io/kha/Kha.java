@@ -353,7 +353,7 @@ public final class Kha implements AutoCloseable {
      * it as a finding, and the other checks still run.
      */
     public Report verify(Cluster cluster) {
-        return calls.read("verify", cluster, it -> verified(target(it, it.resolved(cluster))));
+        return calls.report("verify", cluster, it -> verified(target(it, it.resolved(cluster))));
     }
 
     private Report verified(DrillTarget target) throws InterruptedException {
@@ -386,7 +386,7 @@ public final class Kha implements AutoCloseable {
      * locks. Executes once on each host, in parallel. The result includes unreachable hosts, with the reason.
      */
     public ClusterStatus status(Cluster cluster) {
-        return calls.read("status", cluster, it -> it.status(cluster, parts));
+        return calls.report("status", cluster, it -> it.status(cluster, parts));
     }
 
     /**
@@ -400,7 +400,7 @@ public final class Kha implements AutoCloseable {
      */
     public Diagnosis diagnose(Cluster cluster, Path file) {
         Objects.requireNonNull(file, "file");
-        return calls.work("diagnose", cluster, it -> it.diagnosis(it.resolved(cluster), recipe, checks, parts)
+        return calls.diagnose(cluster, it -> it.diagnosis(it.resolved(cluster), recipe, checks, parts)
                 .into(file));
     }
 

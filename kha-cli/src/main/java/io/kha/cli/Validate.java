@@ -56,17 +56,21 @@ final class Validate extends Subcommand {
             var text = files().toYaml();
             printFile(text, Map.of("definition", text));
         } else {
-            var warnings = untrusted != null
-                    ? confined(untrusted)
-                    : coded(
-                            ErrorCode.INVALID_DEFINITION,
-                            files().validate(login.ssh(terminal().environment())::check));
+            var warnings = untrusted != null ? confined(untrusted) : trusted();
             for (var it : warnings) {
-                terminal().err().println(terminal().shown("warning: " + (untrusted != null ? it : it.problem())));
+                terminal().err().println(terminal().shown("warning: " + (it.line().isPresent() ? it : it.problem())));
             }
             result("The definition is valid.", Map.of("outcome", "valid", "problems", warnings));
         }
         return Main.DONE;
+    }
+
+    /** Programs get the positions as data, and people in words. */
+    private List<Diagnostic> trusted() {
+        var ssh = login.ssh(terminal().environment());
+        return json()
+                ? files().diagnostics(ssh::check)
+                : coded(ErrorCode.INVALID_DEFINITION, files().validate(ssh::check));
     }
 
     /** Nothing is contacted, so any address may be named. Variables and URLs give warnings, as when they are missing. */

@@ -130,7 +130,7 @@ class JsonOutputTest {
         fails("validate", "error", ErrorCode.INVALID_DEFINITION);
         var unset = "{kubeadm: {encryptionKeys: [{env: KHA_UNSET}]}, " + DEFINITION.substring(1);
         Files.writeString(folder.resolve("cluster.yaml"), unset);
-        kha(0, "validate", "outcome", "problems/0/code");
+        kha(0, "validate", "outcome", "problems/0/code", "problems/0/line");
         Files.writeString(folder.resolve("cluster.yaml"), DEFINITION);
         kha(0, "validate --print", "definition");
         kha(0, "host-keys --simulated-in ./", "unknown");
