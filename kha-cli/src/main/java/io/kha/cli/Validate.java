@@ -58,7 +58,9 @@ final class Validate extends Subcommand {
         } else {
             var warnings = untrusted != null ? confined(untrusted) : trusted();
             for (var it : warnings) {
-                terminal().err().println(terminal().shown("warning: " + (it.line().isPresent() ? it : it.problem())));
+                terminal()
+                        .err()
+                        .println(terminal().shown("warning: " + (it.line().isPresent() ? it : it.problem())));
             }
             result("The definition is valid.", Map.of("outcome", "valid", "problems", warnings));
         }
