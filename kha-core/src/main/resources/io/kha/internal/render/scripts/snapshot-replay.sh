@@ -84,20 +84,32 @@ version=$("${isolated[@]}" etcd --version)
 [[ $version = *'etcd Version: 3.'[0-7].* ]] ||
   fail "kha knows the WAL of etcd 3.0 to 3.7, and could lose writes from $member (${version%%$'\n'*}): make this backup with a newer kha"
 
-# The database first: the log may be ahead of it, but not behind.
-suspect=yes
-cp -rL "$member/snap" "$copy/member/"
-mkdir "$copy/member/wal"
-cp "$member"/wal/*.wal "$copy/member/wal/"
-suspect=''
-cmp -s "$member/snap/db" "$copy/member/snap/db" || fail "$member changed while it was copied, so etcd may have a quorum again: make the backup again"
+# A member writes to its database when it starts, also without a quorum, so a changed copy is made again.
+for try in 1 2 3; do
+  # The database first: the log may be ahead of it, but not behind.
+  suspect=yes
+  cp -rL "$member/snap" "$copy/member/"
+  mkdir "$copy/member/wal"
+  cp "$member"/wal/*.wal "$copy/member/wal/"
+  suspect=''
+  ! cmp -s "$member/snap/db" "$copy/member/snap/db" || break
+  [ "$try" != 3 ] || fail "$member changed while it was copied, so etcd may have a quorum again: make the backup again"
+  rm -rf "$copy"/member/{snap,wal}
+  sleep 3
+done
 
 # The first start cuts off a record that a power cut has left half written.
 suspect=yes
 start 'restarting (local )?member'
 stop
 commit_all
-start 'ready to serve client requests' --force-new-cluster
+start 'ready to serve client requests|panic: removed all voters' --force-new-cluster
+# When etcd 3.6 replays a whole WAL of 3.5, it can save a raft snapshot in which this member stays a learner. The WAL has its promotion.
+if grep -q 'panic: removed all voters' log; then
+  stop
+  rm -f "$copy"/member/snap/*.snap
+  start 'ready to serve client requests' --force-new-cluster
+fi
 save "$folder" "$prefix" "${isolated[@]}" etcdctl --endpoints=unix://client:0 --dial-timeout=60s
 stop
 rm -rf "$copy" log peer:0 client:0
