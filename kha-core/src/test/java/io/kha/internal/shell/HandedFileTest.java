@@ -62,11 +62,13 @@ class HandedFileTest {
     }
 
     @BeforeEach
-    void begin() throws IOException {
+    void begin() throws Exception {
         Needs.root();
         Needs.program("sshd");
         Files.createDirectories(Path.of("/run/sshd"));
         folder = Files.createTempDirectory(Path.of("/run"), "kha-test"); // sshd refuses a root below /tmp
+        // Hosts keep no copy on a disk that is five sixths full, which this machine's may be.
+        assertEquals(0, run("mount", "-t", "tmpfs", "-o", "size=8g,mode=700", "none", folder.toString()));
         new Random(1).nextBytes(bytes);
         offer();
     }
@@ -82,6 +84,7 @@ class HandedFileTest {
             each.close();
         }
         if (folder != null) {
+            run("umount", "--lazy", folder.toString());
             run("rm", "-rf", folder.toString());
         }
     }
