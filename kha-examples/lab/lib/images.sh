@@ -18,7 +18,7 @@ path_environment='"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:
 
 # make_images VERSION
 make_images() {
-    local folder out name short kind; folder=$(version_folder "$1"); out=$folder/images.new
+    local folder out name short kind real; folder=$(version_folder "$1"); out=$folder/images.new
     rm -rf "$out"; mkdir -p "$out"
     image_names "$1" >"$folder/image-names"
     while read -r name; do
@@ -26,17 +26,21 @@ make_images() {
         echo "$name"
         kind=$short
         # Before 1.21, kubeadm does not let CoreDNS read the endpoint slices that it needs.
-        if [[ $short = coredns && -x $lab_cache/kubernetes/extras/coredns ]] && at_least "$1" 1.21; then kind=real-coredns; fi
-        make_image "$kind" "$folder" "$out/$short" "$out/$short.tar" "$name"
+        if [[ $short = coredns && -x $extras/coredns ]] && at_least "$1" 1.21; then kind="real-coredns"; fi
+        real=''
+        [ "$kind" != etcd ] || real=$(real_etcd "$name")
+        [ "$kind" != real-coredns ] || real=$(newest_extra coredns-)
+        [ -z "$real" ] || kind=distroless-$short
+        make_image "$kind" "${real:-$folder}" "$out/$short" "$out/$short.tar" "$name"
     done <"$folder/image-names"
     make_image nginx "$folder" "$out/nginx" "$out/nginx.tar" kha.lab/nginx:1
     make_image haproxy "$folder" "$out/haproxy" "$out/haproxy.tar" kha.lab/haproxy:1
     make_image keepalived "$folder" "$out/keepalived" "$out/keepalived.tar" kha.lab/keepalived:1
     make_image coredns "$folder" "$out/http" "$out/http.tar" kha.lab/http:1
     make_image busybox "$folder" "$out/busybox" "$out/busybox.tar" kha.lab/busybox:1
-    [ ! -x "$lab_cache/kubernetes/extras/flanneld" ] || [ ! -x "$lab_cache/kubernetes/extras/flannel" ] ||
-        make_image flannel "$lab_cache/kubernetes/extras" "$out/flannel" "$out/flannel.tar" kha.lab/flannel:0.14.0
-    [ ! -x "$lab_cache/kubernetes/extras/coredns" ] || make_image real-coredns "$folder" "$out/real-coredns" "$out/real-coredns.tar" kha.lab/coredns:1
+    [ ! -x "$extras/flanneld" ] || [ ! -x "$extras/flannel" ] ||
+        make_image flannel "$extras" "$out/flannel" "$out/flannel.tar" kha.lab/flannel:0.14.0
+    [ ! -x "$extras/coredns" ] || make_image real-coredns "$folder" "$out/real-coredns" "$out/real-coredns.tar" kha.lab/coredns:1
     grep -m 1 /pause "$folder/image-names" >"$folder/pause-image"
     replace_folder "$out" "$folder/images"
 }
@@ -61,10 +65,14 @@ make_image() {
             image_add "$root" "$(compiled dns)" /coredns
             entrypoint='["/coredns"]' ;;
         real-coredns)
-            image_add "$root" "$lab_cache/kubernetes/extras/coredns" /usr/local/bin/coredns
+            image_add "$root" "$extras/coredns" /usr/local/bin/coredns
             image_shell "$root"
             install -m 755 "$lab_home/files/coredns" "$root/coredns"
             entrypoint='["/coredns"]' ;;
+        distroless-coredns)
+            image_add "$root" "$programs/coredns" /coredns
+            entrypoint='["/coredns"]' ;;
+        distroless-etcd) cp "$programs"/{etcd,etcdctl,etcdutl} "$root/usr/local/bin/" ;;
         k8s-dns-kube-dns) image_old_dns "$root" /kube-dns '"DNS_PORTS=10053","HTTP_PORTS=8081 10055"' ;;
         k8s-dns-dnsmasq-nanny) image_old_dns "$root" /dnsmasq-nanny '"DNS_PORTS=53","HTTP_PORTS="' ;;
         k8s-dns-sidecar) image_old_dns "$root" /sidecar '"DNS_PORTS=","HTTP_PORTS=10054"' ;;

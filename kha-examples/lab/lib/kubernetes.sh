@@ -48,8 +48,8 @@ kubernetes_from_folder() {
 # kubernetes_prepare: node files, images and packages of $version, unless they are there and nothing changed since.
 kubernetes_prepare() {
     local folder recipe; folder=$(version_folder "$version")
-    recipe=$({ cat "$lab_home"/lib/{image,images,kubernetes,packages}.sh "$lab_home"/files/{pause.c,dns.c,coredns,nginx,etcd,crictl,kubelet.service,10-kubeadm.conf,10-kubeadm-before-1.11.conf}
-        layer base; stat -L -c '%n %s %Y' "$folder"/kube* "$lab_cache"/kubernetes/extras/* 2>/dev/null || true; } | digest_of -)
+    recipe=$({ cat "$lab_home"/lib/{extras,image,images,kubernetes,packages}.sh "$lab_home"/files/{pause.c,dns.c,coredns,nginx,etcd,crictl,kubelet.service,10-kubeadm.conf,10-kubeadm-before-1.11.conf}
+        layer base; stat -L -c '%n %s %Y' "$folder"/kube*; extras_state; } | digest_of -)
     [ "$(cat "$folder/prepared" 2>/dev/null)" != "$recipe" ] || return 0
     rm -f "$folder/prepared"
     if at_least "$version" 1.22; then need_part sid etcd-server; need_part sid etcd-client; need_part sid containernetworking-plugins
@@ -78,7 +78,7 @@ make_node_files() {
     cp -a "$(part "$suite" containernetworking-plugins)/usr/lib/cni/." "$new/cni/"
     cp "$(part "$suite" etcd-server)/usr/bin/etcd" "$(part "$suite" etcd-client)/usr/bin/etcdctl" "$new/"
     install -m 755 "$lab_home/files/crictl" "$new/crictl"
-    for program in "$lab_cache"/kubernetes/extras/*; do
+    for program in "$extras"/*; do
         case ${program##*/} in
             cri-dockerd | crictl | flanneld) ln -f "$program" "$new/" ;;
         esac

@@ -9,7 +9,7 @@
 site=$lab_cache/site
 site_port=8001
 registry_port=5000
-site_flannel_programs=$lab_cache/kubernetes/extras/flannel-0.27.4
+site_flannel_programs=$extras/flannel-0.27.4
 
 # lab_site fill VERSION.. | on | off
 lab_site() {
@@ -34,7 +34,7 @@ site_fill() {
         [ -s "$folder/prepared" ] || fail "the cache does not have Kubernetes $each" "Fetch it: $0 programs $each"
         site_made "v$each" "$(cat "$folder/prepared") $(containerd_version)" site_kubernetes "$each"
     done
-    site_made tools "$(stat -c '%n %s %Y' "$(part sid '')"*/usr/bin/*)" site_tools
+    site_made tools "$(stat -c '%n %s %Y' "$(part sid '')"*/usr/bin/*; extras_state)" site_tools
     [ ! -x "$site_flannel_programs/flanneld" ] || site_made flannel "$(stat -L -c '%s %Y' "$site_flannel_programs"/*)" site_flannel
     [ -z "${KHA_LAB_HELM_4:-}" ] || site_made helm "$(stat -L -c '%s %Y' "$KHA_LAB_HELM_4"; cat "$lab_home/files/web.yaml")" site_helm
 }
@@ -42,7 +42,7 @@ site_fill() {
 # site_made NAME RECIPE COMMAND..: runs it, unless it has been run with this recipe.
 site_made() {
     local stamp=$site/made-$1 recipe
-    recipe=$({ echo "$2"; declare -f "$3" site_archive site_nginx registry_push; } | digest_of -)
+    recipe=$({ echo "$2"; declare -f "$3" site_archive site_containerd site_nginx registry_push; } | digest_of -)
     [ "$(cat "$stamp" 2>/dev/null)" != "$recipe" ] || return 0
     long "filling the site with $1" "${@:3}"
     echo "$recipe" >"$stamp"
@@ -60,7 +60,9 @@ site_kubernetes() {
         pairs+=("$from/images/${short%:*}.tar" "${name#*/}")
     done <"$from/image-names"
     # containerd asks for a pause image of its own choice.
-    pairs+=("$from/images/pause.tar" "$("$(part sid containerd)/usr/bin/containerd" config default | grep -om 1 'pause:[0-9.]*')")
+    for program in "$(part sid containerd)/usr/bin/containerd" "$extras"/containerd-*/containerd; do
+        [ ! -x "$program" ] || pairs+=("$from/images/pause.tar" "$("$program" config default | grep -om 1 'pause:[0-9.]*')")
+    done
     site_nginx "$from/images/nginx.tar" "$site/nginx"
     registry_push "${pairs[@]}" "$site/nginx.tar" library/nginx:1.28 "$from/images/busybox.tar" busybox:1
     rm "$site/nginx.tar"
@@ -75,26 +77,34 @@ site_nginx() {
 }
 
 site_tools() {
-    local work=$site/work etcd cni containerd runc name out
+    local work=$site/work etcd cni containerd runc runc_folder real name out
     etcd=$("$(part sid etcd-server)/usr/bin/etcd" --version | sed -n 's/^etcd Version: //p')
     cni=$(zcat "$(part sid containernetworking-plugins)"/usr/share/doc/*/changelog.Debian.gz | sed -n '1s/[^(]*(\([0-9.]*\).*/\1/p')
     containerd=$(containerd_version)
-    runc=$("$(part "$lab_suite" runc)/usr/sbin/runc" --version | sed -n 's/^runc version \([0-9.]*\).*/\1/p')
+    runc_folder=$(newest_extra runc-); runc_folder=${runc_folder:-$(part "$lab_suite" runc)/usr/sbin}
+    runc=$("$runc_folder/runc" --version | sed -n 's/^runc version \([0-9.]*\).*/\1/p')
     name=etcd-v$etcd-linux-amd64
     rm -rf "$work"; mkdir -p "$work/$name" "$work/bin"
     cp "$(part sid etcd-server)"/usr/bin/{etcd,etcdutl} "$(part sid etcd-client)/usr/bin/etcdctl" "$work/$name/"
-    cp "$(part sid containerd)"/usr/bin/{containerd,containerd-shim-runc-v2,ctr} "$work/bin/"
     site_archive "github.com/etcd-io/etcd/releases/download/v$etcd" "$name.tar.gz" SHA256SUMS "$work" "$name"
     name=cni-plugins-linux-amd64-v$cni.tgz
     site_archive "github.com/containernetworking/plugins/releases/download/v$cni" "$name" "$name.sha256" "$(part sid containernetworking-plugins)/usr/lib/cni" .
-    name=containerd-static-$containerd-linux-amd64.tar.gz
-    site_archive "github.com/containerd/containerd/releases/download/v$containerd" "$name" "$name.sha256sum" "$work" bin
+    site_containerd "$(part sid containerd)/usr/bin" "$containerd"
+    real=$(newest_extra containerd-)
+    [ -z "$real" ] || { containerd=${real##*-}; site_containerd "$real" "$containerd"; }
     out=$site/files/github.com/opencontainers/runc/releases/download/v$runc
-    install -D "$(part "$lab_suite" runc)/usr/sbin/runc" "$out/runc.amd64"
+    install -D "$runc_folder/runc" "$out/runc.amd64"
     (cd "$out" && sha256sum runc.amd64) | key_tool --clearsign >"$out/runc.sha256sum"
     gpgconf --homedir "$lab_cache/gpg" --kill all
     printf '%s: %s\n' etcd "$etcd" cni "$cni" containerd "$containerd" runc "$runc" >"$site/versions"
     rm -rf "$work"
+}
+
+# site_containerd FOLDER VERSION
+site_containerd() {
+    local name=containerd-static-$2-linux-amd64.tar.gz
+    cp "$1"/{containerd,containerd-shim-runc-v2,ctr} "$site/work/bin/"
+    site_archive "github.com/containerd/containerd/releases/download/v$2" "$name" "$name.sha256sum" "$site/work" bin
 }
 
 # site_flannel: flanneld and its plugin, under the names that kha takes by default.

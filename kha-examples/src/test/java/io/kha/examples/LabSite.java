@@ -21,17 +21,22 @@ final class LabSite {
     private final LabScript script = new LabScript();
     private final Map<String, String> site = new HashMap<>();
 
-    /** Serves these releases, and takes the container runtime off the hosts, so that kha has to send one. */
-    LabSite(String... releases) {
+    /** Serves these releases. The first one in a lab takes the container runtime off the hosts, so that kha has to send one. */
+    LabSite(String... releases) throws IOException {
         script.fillSite(releases);
         script.site("on").lines().filter(line -> line.startsWith("LAB_")).forEach(line -> {
             var pair = line.split("=", 2);
             site.put(pair[0], pair[1].replace("'", ""));
         });
+        var stripped = Path.of(lab.get("LAB_STATE"), "stripped");
+        if (Files.exists(stripped)) {
+            return;
+        }
         script.strip();
         for (var host : hosts()) {
             assertEquals("", script.ssh(host, "command -v containerd runc ctr dockerd kubelet etcd || true"), host);
         }
+        Files.createFile(stripped);
     }
 
     private List<String> hosts() {
@@ -79,7 +84,7 @@ final class LabSite {
 
     /** The hosts share the kernel of one small machine, as the lab's README says. */
     static final String LABS_KERNEL = "kubeadm: {ignorePreflight: [SystemVerification, Swap, Mem, NumCPU], "
-            + "kubelet: {failSwapOn: false}, kubeProxy: {conntrack: {maxPerCore: 0, min: 0}}}\n";
+            + "kubelet: {failSwapOn: false, failCgroupV1: false}, kubeProxy: {conntrack: {maxPerCore: 0, min: 0}}}\n";
 
     /** containerd and runc are where kha puts them. */
     void hostsHaveItsRuntime() {

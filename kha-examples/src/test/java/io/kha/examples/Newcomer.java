@@ -26,17 +26,22 @@ final class Newcomer {
 
     Newcomer(Path home, String... releases) throws IOException {
         this.home = home;
+        if (!Files.exists(home.resolve(".ssh"))) {
+            setUpHome();
+        }
+        site = new LabSite(releases);
+    }
+
+    private void setUpHome() throws IOException {
         Files.createDirectories(home.resolve(".ssh"));
         Files.copy(Path.of(lab.get("LAB_KEY")), home.resolve(".ssh/id_ed25519"), StandardCopyOption.COPY_ATTRIBUTES);
-        Files.copy(Path.of(lab.get("LAB_KNOWN_HOSTS")), home.resolve(".ssh/known_hosts"));
+        Files.createSymbolicLink(home.resolve(".ssh/known_hosts"), Path.of(lab.get("LAB_KNOWN_HOSTS")));
         var bin = Files.createDirectories(home.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("kubectl"), Path.of(lab.get("LAB_PROGRAMS"), "kubectl"));
         Files.writeString(
                 bin.resolve("kha"),
                 "#!/bin/sh\nexec java -Duser.home=\"$HOME\" " + lab.get("KHA_LAB_LAUNCHER") + " \"$@\"\n");
         Files.setPosixFilePermissions(bin.resolve("kha"), PosixFilePermissions.fromString("rwx------"));
-
-        site = new LabSite(releases);
     }
 
     /** The lab's names of its hosts. */
