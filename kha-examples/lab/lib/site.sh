@@ -55,6 +55,10 @@ site_kubernetes() {
         ln -f "$from/node/$program" "$out/"
         sha256sum <"$out/$program" | head -c 64 >"$out/$program.sha256"
     done
+    if ! at_least "$1" 1.31; then # later kubeadms need no crictl
+        name=crictl-v${1%.*}.0-linux-amd64.tar.gz
+        site_archive "github.com/kubernetes-sigs/cri-tools/releases/download/v${1%.*}.0" "$name" "$name.sha256" "$from/node" crictl
+    fi
     while read -r name; do
         short=${name##*/}
         pairs+=("$from/images/${short%:*}.tar" "${name#*/}")
