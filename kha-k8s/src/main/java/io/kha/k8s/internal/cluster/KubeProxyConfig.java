@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.json.JsonText;
 import java.util.List;
@@ -10,6 +11,9 @@ import java.util.TreeMap;
 /** kube-proxy's configuration as its ConfigMap holds it. */
 record KubeProxyConfig(Map<String, String> data) {
     static final String KUBECONFIG = "kubeconfig.conf";
+
+    /** What the pods ran with when kha first saw them. It is outside of their template, so it restarts none. */
+    static final String NOTE = "io.kha/adopted-with";
 
     KubeProxyConfig(Doc configMap) {
         this(configMap.at("data").texts());
@@ -34,10 +38,18 @@ record KubeProxyConfig(Map<String, String> data) {
     /** Whether the pods carry the ConfigMap's digest; or its version, which a host can tell when it changes settings. */
     static boolean isInForce(Doc configMap, Doc daemonSet) {
         var noted = DaemonSets.startedWith(daemonSet);
-        // An adoption notes the version outside of the template, which restarts no pod.
-        var carried = noted.isEmpty() ? daemonSet.text("metadata", "annotations", "io.kha/adopted-with") : noted;
+        var carried = noted.isEmpty() ? daemonSet.text("metadata", "annotations", NOTE) : noted;
         return carried.equals(new KubeProxyConfig(configMap).digest())
                 || (!carried.isEmpty() && carried.equals(configMap.text("metadata", "resourceVersion")));
+    }
+
+    /** Whether kha has noted nothing yet, and the ConfigMap was last written before there was a pod, as by {@code kubeadm init}. */
+    static boolean isUntouched(Doc configMap, Doc daemonSet) {
+        var times = ManagedFields.entries(configMap).map(it -> it.text("time")).toList();
+        return DaemonSets.startedWith(daemonSet).isEmpty()
+                && daemonSet.annotation(NOTE).isEmpty()
+                && !times.isEmpty()
+                && times.stream().noneMatch(it -> it.isEmpty() || Doc.instant(it).isAfter(daemonSet.created()));
     }
 
     /** The digest of all of it. */

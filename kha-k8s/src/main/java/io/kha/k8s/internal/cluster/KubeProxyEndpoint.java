@@ -53,6 +53,10 @@ final class KubeProxyEndpoint extends ApiStep {
             var kubeconfig = config.data().getOrDefault(KubeProxyConfig.KUBECONFIG, "");
             ops.add(point(cluster, json(Map.of("data", Map.of(KubeProxyConfig.KUBECONFIG, kubeconfig)))));
         }
+        if (ops.isEmpty() && KubeProxyConfig.isUntouched(configMap.get(), daemonSet.get())) {
+            var note = Map.of("metadata", Map.of("annotations", Map.of(KubeProxyConfig.NOTE, config.digest())));
+            return Decision.change("the pods' configuration is not noted yet; none restarts", recycle(json(note)));
+        }
         if (!ops.isEmpty()
                 ? !DaemonSets.startedWith(daemonSet.get()).equals(config.digest())
                 : !KubeProxyConfig.isInForce(configMap.get(), daemonSet.get())) {

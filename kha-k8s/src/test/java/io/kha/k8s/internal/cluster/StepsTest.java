@@ -55,6 +55,38 @@ class StepsTest {
     }
 
     @Test
+    void kubeProxyKeepsItsPodsUnlessItsConfigurationIsNewerThanItsDaemonSet() {
+        var config = Doc.parse(KubeProxy.configMap(SERVER)).copy();
+        var writes = config.edit("metadata").putArray("managedFields");
+        var daemonSet = Doc.parse(KubeProxy.daemonSet()).copy();
+        daemonSet.edit("metadata").put("creationTimestamp", "2026-11-30T07:00:00Z");
+        assertTrue(kubeProxyPatch(config, daemonSet).has("spec"), "nothing tells the configuration's age");
+
+        writes.addObject().put("time", "2026-11-30T07:00:00Z");
+        var note = kubeProxyPatch(config, daemonSet);
+        assertFalse(note.has("spec"), note::toString);
+        var noted = daemonSet.copy();
+        noted.edit("metadata", "annotations").put(KubeProxyConfig.NOTE, note.annotation(KubeProxyConfig.NOTE));
+        assertInstanceOf(Decision.Satisfied.class, kubeProxy(config, noted));
+        config.edit("data").put("config.conf", "mode: iptables");
+        assertTrue(kubeProxyPatch(config, noted).has("spec"), "from now on the digest decides");
+
+        writes.addObject().put("time", "2026-11-30T07:00:01Z");
+        assertTrue(kubeProxyPatch(config, daemonSet).has("spec"));
+    }
+
+    private Decision kubeProxy(Doc config, Doc daemonSet) {
+        return given().there(KubeProxyEndpoint.CONFIG_MAP, config.toString())
+                .there(daemonSets, daemonSet.toString())
+                .decide(new KubeProxyEndpoint());
+    }
+
+    private Doc kubeProxyPatch(Doc config, Doc daemonSet) {
+        var change = assertInstanceOf(Decision.Change.class, kubeProxy(config, daemonSet));
+        return Doc.parse(((Content.Text) ((Op.Api) change.ops().get(0)).body()).text());
+    }
+
+    @Test
     void kubeProxysPodsAreRecycledWhenSomebodyElseChangedTheConfiguration() {
         var before = new KubeProxyConfig(Doc.parse(KubeProxy.configMap(SERVER))).digest();
         var given = given().there(
