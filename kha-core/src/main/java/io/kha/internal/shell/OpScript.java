@@ -27,6 +27,10 @@ final class OpScript {
      */
     private static final String UNCOMPRESSED = "gzip -dc | \"$@\"";
 
+    /** From containerd 2.0 on, ctr would use the transfer service, which is slower. Before 1.7 it has neither that nor the flag. */
+    private static final String IMPORT =
+            "case $(ctr images import --help) in *' --local '*) set -- --local ;; esac; exec ctr -n k8s.io images import \"$@\" -";
+
     private final Script script;
     private final Set<String> included = new HashSet<>();
     private final @Nullable Share share;
@@ -231,7 +235,7 @@ final class OpScript {
         var loader =
                 switch (images.engine()) {
                     case DOCKER -> List.of("docker", "load", "--quiet");
-                    case CONTAINERD -> List.of("ctr", "-n", "k8s.io", "images", "import", "-");
+                    case CONTAINERD -> List.of("/bin/sh", "-c", IMPORT);
                 };
         return isCompressed(images.archive().path()) ? words("/bin/sh", "-c", UNCOMPRESSED, "load", loader) : loader;
     }

@@ -3,6 +3,7 @@
 umask 077
 LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export LC_ALL PATH
+export CONTAINERD_SUPPRESS_DEPRECATION_WARNINGS=1 # or each call of ctr asks for them, and prints them before its errors
 
 # A line of kha's own: what follows it up to the next one belongs to it, whatever bytes it is made of. Before it goes P, what has been
 # said and not written: each write goes over the network by itself.

@@ -2,6 +2,7 @@
 umask 077
 LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=${HOME:-/root}
 export LC_ALL PATH HOME
+export CONTAINERD_SUPPRESS_DEPRECATION_WARNINGS=1 # or each call of ctr asks for them, and prints them before its errors
 [ ! -f /etc/kha/docker/config.json ] || export DOCKER_CONFIG=/etc/kha/docker
 d=${0%/*}
 # The input is gone after the first start, and bash succeeds on an empty script.
