@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import io.kha.Cluster;
 import io.kha.DualStack;
 import io.kha.Host;
+import io.kha.internal.util.Ip;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,6 +61,12 @@ public record IpFamily(String podSubnet, String serviceSubnet, int nodePrefix, O
     /** A host's address in this family. Only hosts that are no nodes, or that leave, may have none. */
     public Optional<String> address(Host host) {
         return second.isPresent() ? second.get().addressOf(host) : Optional.of(host.address());
+    }
+
+    /** The first address of the services, which the Service {@code kubernetes} has in the first family. */
+    public String apiService() {
+        var first = Ip.network(serviceSubnet).orElseThrow().getLower();
+        return first.withoutPrefixLength().increment(1).toCanonicalString();
     }
 
     public boolean isV6() {

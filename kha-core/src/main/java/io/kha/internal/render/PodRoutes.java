@@ -53,6 +53,8 @@ public final class PodRoutes {
                 family.isV6() ? "ip6tables" : "iptables",
                 "podSubnet",
                 family.podSubnet(),
+                "apiService",
+                family.apiService(),
                 "routes",
                 routes);
     }

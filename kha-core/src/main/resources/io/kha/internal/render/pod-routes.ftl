@@ -54,6 +54,10 @@ rule() {
 rule filter FORWARD -s "$pods" -j ACCEPT -m comment --comment kha
 rule filter FORWARD -d "$pods" -j ACCEPT -m comment --comment kha
 rule nat POSTROUTING -s "$pods" ! -d "$pods" -j MASQUERADE -m comment --comment kha
+<#if family?is_first>
+# A connection that a pod opens before kube-proxy has its rules would be tracked without DNAT, and hang. A dropped SYN is soon sent again.
+rule mangle FORWARD -s "$pods" -d ${family.apiService} -j DROP -m comment --comment kha
+</#if>
 
 # With -force, a route that fails does not keep the others out.
 { grep -vF "$own" || [ $? = 1 ]; } <<'ROUTES' | $ip -force -batch -<#if family?has_next> || failed=1</#if>

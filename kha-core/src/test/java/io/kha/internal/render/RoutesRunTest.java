@@ -114,6 +114,37 @@ class RoutesRunTest {
     }
 
     @Test
+    void aConnectionToTheApiThatBeginsBeforeKubeProxyHasItsRulesGetsAnAnswer() throws IOException {
+        Tool.of("ip");
+        Tool.of("ip6tables");
+        Files.writeString(folder.resolve("routes"), ofFirstMaster(bothFamilies()));
+        // Nothing listens at the apiserver's port, so the host answers with a refusal.
+        var output = new Namespace().run(folder, """
+                mount -t tmpfs none /run
+                ip link add eth0 type veth peer name other
+                ip link set other up; ip link set eth0 up
+                ip addr add 10.0.0.11/24 dev eth0
+                ip addr add fd00::11/64 dev eth0 nodad
+                ip route add default via 10.0.0.1
+                echo 1 >/proc/sys/net/ipv4/ip_forward
+                ip netns add pod
+                ip link add cni0 type veth peer name eth0 netns pod
+                ip addr add 10.244.11.1/24 dev cni0; ip link set cni0 up
+                ip -n pod addr add 10.244.11.2/24 dev eth0; ip -n pod link set eth0 up
+                ip -n pod route add default via 10.244.11.1
+                cd %s
+                iptables -t mangle -A FORWARD -p tcp
+                sh routes
+                LC_ALL=C ip netns exec pod timeout 20 bash -c ': </dev/tcp/10.96.0.1/443' 2>said &
+                while kill -0 $! && [[ $(iptables -t mangle -v -S FORWARD 1) = *'-c 0 0'* ]]; do sleep 0.05; done
+                iptables -t nat -A PREROUTING -p tcp -d 10.96.0.1 -j DNAT --to-destination 10.0.0.11:6443
+                wait
+                head -n 1 said
+                """.formatted(folder));
+        assertEquals("bash: connect: Connection refused\n", output);
+    }
+
+    @Test
     void theUnitBringsBackRoutesAndRules() throws IOException {
         Tool.of("ip");
         Tool.of("iptables");

@@ -14,7 +14,6 @@ import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.UnitProgram;
-import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -63,16 +62,11 @@ public final class UnitCertificates {
 
     /** Without other masters, so that a new master needs no new certificates elsewhere. */
     private static List<String> apiNames(List<String> own, Cluster cluster) {
-        var service = Ip.network(cluster.serviceSubnet())
-                .orElseThrow()
-                .getLower()
-                .withoutPrefixLength()
-                .increment(1);
         return Lists.concat(
                 own,
                 List.of(
                         cluster.endpoint().address(),
-                        service.toCanonicalString(),
+                        IpFamily.of(cluster).get(0).apiService(),
                         "kubernetes",
                         "kubernetes.default",
                         "kubernetes.default.svc",
