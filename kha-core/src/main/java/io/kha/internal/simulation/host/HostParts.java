@@ -80,6 +80,9 @@ public final class HostParts {
     /** The text of the serving certificate that the kubelet has started with; empty for one that it has signed itself. */
     public String kubeletCertificate = "";
 
+    /** The minor version that the kubelet has started with; 0 if that is unknown, as for hosts from a folder. */
+    public transient int kubeletMinor;
+
     public int boots;
 
     public HostParts(SimulatedHost host, Repository repository, Changes ofFleet, Map<String, Files.Node> written) {

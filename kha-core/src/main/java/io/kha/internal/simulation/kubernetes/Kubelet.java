@@ -53,6 +53,7 @@ public final class Kubelet implements Daemon {
     @Override
     public void started(SimulatedHost host, Launch launch) {
         HostParts.of(host).registers = true;
+        HostParts.of(host).kubeletMinor = KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet"));
         HostParts.of(host).kubeletOptions =
                 new KubeletOptions(Lists.concat(KubeletOptions.stored(host), launch.argv()));
         HostParts.of(host).kubeletFiles = Stream.concat(Stream.of(CONFIG), dropIns(host).stream())

@@ -108,7 +108,7 @@ final class HostScripts implements Program {
                 List.of(arguments.get(0) + "/restored/member", arguments.get(1)).forEach(host::delete);
             case "restore-write" -> RestoreScripts.write(host);
             case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet
-            case "restart-master" -> HostParts.of(host).units.restart("kubelet.service", false);
+            case "restart-master" -> restartMaster(host);
             case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input, arguments);
             case "restore-trust" -> new ChangeScripts(host).restoreTrust(arguments);
             case "restore-addons" -> new ChangeScripts(host).restoreAddons();
@@ -160,18 +160,32 @@ final class HostScripts implements Program {
     private static List<String> restartedPods(SimulatedHost host, String script, List<String> arguments) {
         List<String> pods =
                 switch (script) {
-                    case "upgrade", "restart-master", "leave-docker", "etcd-user" -> Restarts.BOTH;
+                    case "upgrade", "leave-docker", "etcd-user" -> Restarts.BOTH;
                     case "rotate-etcd" -> arguments.get(0).equals("issue-new") ? List.of() : Restarts.BOTH;
                     case "etcd-flags", "etcd-patches" -> List.of(Restarts.ETCD);
                     case "renew", "etcd-servers" -> List.of(Restarts.APISERVER);
                     case "restart-pod", "set-control-plane", "rotate-control-plane" -> arguments;
                     default -> List.of();
                 };
+        return present(host, pods);
+    }
+
+    private static List<String> present(SimulatedHost host, List<String> pods) {
         return pods.stream()
                 .filter(Restarts.BOTH::contains)
                 .filter(pod ->
                         host.file(StaticPods.FOLDER + "/" + pod + ".yaml").exists())
                 .toList();
+    }
+
+    private static void restartMaster(SimulatedHost host) {
+        var parts = HostParts.of(host);
+        boolean ran = host.unit("kubelet.service").isActive();
+        int before = parts.kubeletMinor;
+        parts.units.restart("kubelet.service", false);
+        if (!ran || parts.kubeletMinor != before) {
+            Restarts.of(host, present(host, Restarts.BOTH));
+        }
     }
 
     private static void awaitNode(SimulatedHost host) {

@@ -1,5 +1,11 @@
-# plan: end $1.. and kube-apiserver gently, and restart the kubelet
+# plan: restart the kubelet; for a new minor version, first end the control plane gently
 # effect: restart kubelet $1.. kube-apiserver
+# The kubelet of a patch release keeps the static pods. The running process is asked, because its file has been replaced.
+if pid=$(systemctl show --value -p MainPID kubelet) && was=$("/proc/$pid/exe" --version 2>/dev/null) &&
+  [[ $was =~ v[0-9]+\.[0-9]+\. && $(kubelet --version) = *"${BASH_REMATCH[0]}"* ]]; then
+  systemctl restart kubelet
+  exit
+fi
 trap 'systemctl start kubelet' EXIT
 systemctl stop kubelet
 # These end while the apiserver serves on for its shutdown delay.
@@ -8,3 +14,4 @@ for program; do
 done
 end kube-apiserver
 for program; do end "$program"; done
+[ ! -e /etc/kubernetes/manifests/etcd.yaml ] || end etcd # last, because the apiserver uses it to its end

@@ -1,0 +1,6 @@
+use: ordinary
+files:
+  /etc/kubernetes/manifests/etcd.yaml: |
+    - etcd
+    - --cert-file=/etc/kubernetes/pki/etcd/server.crt
+calls: [..., kill kube-apiserver, kill etcd, systemctl start kubelet]
