@@ -10,6 +10,7 @@ import io.kha.Cluster;
 import io.kha.ContainerRuntime;
 import io.kha.Etcd;
 import io.kha.Outcome;
+import io.kha.PlannedStep;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,6 +90,44 @@ class EtcdUpgradeTest {
         isRefused("the member's log still has entries of etcd 3.5");
         apply("3.6.14", Map.of("snapshot-count", "1"));
         apply("3.7.1", Map.of());
+        lab.isDone();
+    }
+
+    private List<String> raftSnapshots() {
+        return lab.plan().orThrow().steps().stream()
+                .filter(step -> step.ops().toString().contains("etcd-raft-snapshot"))
+                .map(PlannedStep::id)
+                .toList();
+    }
+
+    @Test
+    void aRaftSnapshotComesBefore36_andAfterItsMembersChange() throws IOException {
+        lab = new Lab(lab.cluster, new Lab().fleet); // with hosts for more members
+        apply("3.5.33", Map.of());
+        send("3.5.33", Map.of("log-level", "warn"));
+        assertEquals(List.of(), raftSnapshots());
+        send("3.6.14", Map.of());
+        assertEquals(List.of("etcd/configured"), raftSnapshots());
+        lab.apply().orThrow();
+        define(c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3"));
+        assertEquals(List.of("etcd/joined", "etcd/joined"), raftSnapshots());
+        lab.apply().orThrow();
+        var gone = lab.cluster.masters().subList(1, 3);
+        define(c -> c.masters("10.0.0.1").leaving(gone));
+        assertEquals(List.of("leaving/etcd"), raftSnapshots());
+        lab.apply().orThrow();
+        send("3.6.14", Map.of("log-level", "warn"));
+        assertEquals(List.of(), raftSnapshots());
+    }
+
+    @Test
+    void aStackedMemberGetsARaftSnapshotBefore36() {
+        build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()));
+        define(c -> c.kubernetes("1.33.5"));
+        assertEquals(List.of(), raftSnapshots());
+        define(c -> c.kubernetes("1.34.3"));
+        assertEquals(List.of("upgrade/control-plane"), raftSnapshots());
+        lab.apply().orThrow();
         lab.isDone();
     }
 

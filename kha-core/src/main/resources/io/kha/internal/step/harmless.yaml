@@ -129,6 +129,8 @@
   ops: [script rewrite-secrets]
 
 # etcd and the endpoint
+- why: listing alarms changes no data
+  ops: [script etcd-raft-snapshot]
 - why: the member's keys stay; a member is taken out only if the others have a quorum with all its data
   steps: [etcd/joined, etcd/defragmented, etcd/shrunk, etcd/writable, leaving/etcd, leaving/drained, stacked/dead-members, stacked/flags,
     kubeadm/join-stacked, restore/quorum]

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
 import io.kha.Cluster;
-import io.kha.Finding;
 import io.kha.Finding.Severity;
+import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Notes;
@@ -15,6 +15,7 @@ import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.IdentityCheck;
@@ -23,8 +24,8 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
-import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -52,7 +53,10 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        return Lists.concat(EtcdUndivided.readsOf(member), StartFault.reads(scope.cluster()));
+        return Lists.concat(
+                EtcdUndivided.readsOf(member),
+                StartFault.reads(scope.cluster()),
+                List.of(RaftSnapshot.votersRead(member)));
     }
 
     @Override
@@ -107,6 +111,11 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 continue;
             }
             healthy++;
+            RaftSnapshot.wrongVoters(member, status, seen)
+                    .ifPresent(what -> findings.add(error(
+                            host.name(),
+                            what + ", so etcd may not survive the failure of one member",
+                            "make a backup and restore it, which gives all members a new raft state")));
             for (var stranger : EtcdPart.ofStrangers(host, fleet).entrySet()) {
                 if (seen.get(stranger.getValue()).ok()) {
                     healthyStrangers++;

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
@@ -57,7 +58,16 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
                 .or(() -> member.addressChange(seen))
                 .or(() -> FullEtcd.quotaRefusal(seen, fleet))
                 .or(() -> waits)
-                .orElseGet(() -> Decision.change(REASON, member.restart(seen)));
+                .orElseGet(() -> Decision.change(REASON, restart(seen, fleet)));
+    }
+
+    private static List<Op> restart(Seen seen, Fleet fleet) {
+        var snapshot = RaftSnapshot.ifWanted36(seen, fleet).stream()
+                .filter(any -> FullEtcd.status(seen.host(), PlannedFleet.advisory(fleet))
+                        .version()
+                        .startsWith("3.5."))
+                .toList();
+        return Lists.concat(snapshot, EtcdMember.of(seen.host(), fleet).restart(seen));
     }
 
     /** Meanwhile a new member runs the new etcd beside the old ones, as in any rolling upgrade. Earlier steps have compared the versions. */
@@ -90,7 +100,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var member = EtcdMember.of(seen.host(), fleet);
         return unknown.why() == UnknownRead.Why.UNSETTLED && unknown.read().equals(member.membersRead())
-                ? Decision.change(REASON, member.restart(seen))
+                ? Decision.change(REASON, restart(seen, fleet))
                 : super.bound(seen, fleet, unknown);
     }
 }

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
@@ -117,6 +118,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
         ops.add(member.awaitAnswer());
         ops.add(etcdctl.change("promote", host, voters));
         ops.add(member.awaitHealthy());
+        ops.addAll(RaftSnapshot.ifWanted36(seen, fleet));
         return Decision.change(
                 begun
                         ? "an earlier run did not finish"

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.MaintenanceStep;
@@ -59,6 +60,7 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
             ops.add(etcdctl.change("remove", host, staying));
         }
         ops.add(etcdctl.awaitHealthy(staying));
+        ops.addAll(RaftSnapshot.ifWanted36(seen, fleet));
         return Decision.change(list.known() ? "etcd has the members " + leaving : "etcd's member list is unknown", ops);
     }
 

@@ -13,6 +13,8 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.network.SharedResolver;
 import io.kha.internal.recipe.node.KubernetesPresent;
@@ -101,6 +103,10 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
             ops.addAll(flagChecks(cluster));
             ops.addAll(gateChecks(fleet));
         }
+        // After an interruption the member may be down, and has its snapshot.
+        if (bringsEtcd36(cluster, has) && !seen.get(Pending.UPGRADE.read()).exists()) {
+            ops.add(RaftSnapshot.afterChanges(EtcdMember.of(seen.host(), fleet)));
+        }
         var work = new ArrayList<>(List.of(AddonsUpgraded.DUE.begin()));
         if (first && dropsDriver(cluster)) {
             work.add(HostScript.of("forget-cgroup-driver").attached(Duration.ofMinutes(3), Map.of()));
@@ -112,6 +118,12 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         }
         ops.addAll(Components.inTurn(Pending.UPGRADE, work, seen, fleet));
         return Decision.change(reason.get(), ops);
+    }
+
+    private static boolean bringsEtcd36(Cluster cluster, Optional<String> running) {
+        return cluster.etcd().isStacked()
+                && cluster.kubernetes().atLeast(1, 34)
+                && running.filter(version -> version.startsWith("1.33.")).isPresent();
     }
 
     private static Optional<Decision> refusal(Seen seen, Fleet fleet) {

@@ -82,6 +82,9 @@ public final class ClusterPrograms {
             if (argv.indexOf(Probe.NAME) == 3) {
                 return probe.run(host, argv.subList(6, argv.size()));
             }
+            if (argv.indexOf("etcd-voters") == 3) {
+                return Program.ok(""); // a simulated etcd has no raft snapshots
+            }
             if (argv.indexOf("rehearse") == 3) {
                 return RehearseScript.run(host, argv.get(4), input);
             }

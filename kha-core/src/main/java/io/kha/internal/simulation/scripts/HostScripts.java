@@ -143,6 +143,7 @@ final class HostScripts implements Program {
                 var etcdctl = List.of("etcdctl", endpoints(new String(input, StandardCharsets.UTF_8)), "defrag");
                 return new EtcdctlProgram(EtcdClusters.in(host.fleet())).run(host, etcdctl, new byte[0]);
             }
+            case "etcd-raft-snapshot" -> {} // a simulated etcd has no WAL
             case "etcd-member" -> {
                 return member(host, arguments.get(0), arguments.get(1), new String(input, StandardCharsets.UTF_8));
             }

@@ -1,0 +1,86 @@
+package io.kha.internal.recipe.etcdmember;
+
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.render.PkiFiles;
+import io.kha.internal.render.Templates;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * etcd 3.6 can lose a change of members. It saves a raft snapshot in the middle of replaying its WAL if that is long, or has an earlier
+ * cluster version: 3.5, or the 3.0 of a cluster that formed before all members ran. That snapshot has the voters of its index, but today's
+ * member list, so the next replay rejects all later changes as done. A snapshot after the last change prevents that. 3.7 rejects none.
+ */
+public final class RaftSnapshot {
+    private static final List<String> CURL = List.of(
+            "curl",
+            "--disable",
+            "--cacert",
+            CaFiles.ETCD.certificate(),
+            "--cert",
+            PkiFiles.ETCD_SERVER + PkiFiles.CERTIFICATE,
+            "--key",
+            PkiFiles.ETCD_SERVER + PkiFiles.KEY);
+
+    private RaftSnapshot() {}
+
+    /** Sees to it that a replay by 3.6 leaves no snapshot before a change of members as the newest. The member has to run. */
+    public static Op afterChanges(EtcdMember member) {
+        var cluster = member.cluster();
+        var count = Optional.ofNullable(cluster.etcd().extraArgs().get("snapshot-count"))
+                .filter(value -> value.matches("[1-9][0-9]*"))
+                .orElse("10000");
+        var url = Etcdctl.url(EtcdMember.loopback(member.host()), cluster);
+        return HostScript.of("etcd-raft-snapshot", member.data(), count, url)
+                .defining("etcdctl", member.local())
+                .defining("curl_etcd", EtcdArguments.isPlain(cluster) ? CURL.subList(0, 2) : CURL)
+                .detached(Duration.ofMinutes(30), Map.of());
+    }
+
+    /** The same for an external member, if the definition's image or binary is 3.6. */
+    public static List<Op> ifWanted36(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var given = cluster.etcd().containers(cluster.runtime())
+                || fleet.inventory().programs().containsKey("etcd");
+        return given && !cluster.etcd().isStacked()
+                ? EtcdVersions.wanted(seen, fleet).filter(next -> next.getMinor() == 6).stream()
+                        .map(any -> afterChanges(EtcdMember.of(seen.host(), fleet)))
+                        .toList()
+                : List.of();
+    }
+
+    public static Read.Command votersRead(EtcdMember member) {
+        return Read.passing("bash", "-c", Templates.text("etcd-voters"), "etcd-voters", member.data());
+    }
+
+    /** How raft's voters differ from the member list in the newest snapshot of a member of 3.6. In 3.7 they may differ without harm. */
+    public static Optional<String> wrongVoters(EtcdMember member, EtcdStatus status, Seen seen) {
+        if (!status.version().startsWith("3.6.")) {
+            return Optional.empty();
+        }
+        var told = seen.get(votersRead(member)).out();
+        var raft = ids("raft ", told);
+        var listed = ids("listed ", told);
+        return listed.isEmpty() || raft.equals(listed)
+                ? Optional.empty()
+                : Optional.of("the member's raft snapshot has the voters " + raft + ", but its member list has " + listed);
+    }
+
+    private static SortedSet<String> ids(String prefix, String told) {
+        return told.lines()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

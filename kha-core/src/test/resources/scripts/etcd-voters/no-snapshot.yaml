@@ -1,0 +1,4 @@
+command: [bash, -c, {template: etcd-voters}, etcd-voters]
+arguments: [/var/lib/etcd/member]
+calls: []
+output: ''
