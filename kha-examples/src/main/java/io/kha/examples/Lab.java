@@ -157,13 +157,22 @@ public record Lab(Map<String, String> env) {
     /** The cluster on all hosts in the layout that {@code KHA_LAB_LAYOUT} names: external (the default), stacked or binaries. */
     Cluster inLayout() {
         return switch (layout()) {
-            case "external" -> cluster();
+            case "external" -> withGivenEtcd(cluster());
             case "stacked" -> stacked(cluster());
             case "binaries" -> fromBinaries();
             default ->
                 throw new IllegalStateException(
                         "KHA_LAB_LAYOUT is '" + layout() + "': set it to external, stacked or binaries");
         };
+    }
+
+    /** {@code KHA_LAB_ETCD_MINOR} names a folder in {@code KHA_LAB_ETCD}, whose binaries take the place of the lab's own etcd. */
+    private Cluster withGivenEtcd(Cluster cluster) {
+        var minor = env.get("KHA_LAB_ETCD_MINOR");
+        return minor == null
+                ? cluster
+                : cluster.with(
+                        c -> c.etcd(cluster.etcd().programs(Path.of(env.getOrDefault("KHA_LAB_ETCD", ""), minor))));
     }
 
     String layout() {
