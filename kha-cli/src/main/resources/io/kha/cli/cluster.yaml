@@ -1,7 +1,7 @@
 # A cluster for kha. "kha plan" shows what it would take to get there, and
 # "kha apply" does it. Add --simulated to try either without any host.
 name: prod
-kubernetes: 1.37.2
+kubernetes: 1.36.4
 
 # Hosts by address or DNS name, or as {name: m1, address: 10.0.0.11, port: 22}.
 # With three masters, the cluster outlives the loss of one.

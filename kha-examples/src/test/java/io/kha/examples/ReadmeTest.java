@@ -215,6 +215,7 @@ class ReadmeTest {
 
     @Test
     void tutorial_hasValidDefinitions(@TempDir Path folder) throws IOException {
+        var init = Definition.read(Path.of("../kha-cli/src/main/resources/io/kha/cli/cluster.yaml"));
         var versions = new ArrayList<String>();
         for (var action : Tutorial.actions(Tutorial.page())) {
             if (action instanceof Tutorial.Write write) {
@@ -222,11 +223,14 @@ class ReadmeTest {
                 if (write.file().equals(Tutorial.DEFINITION)) {
                     var cluster = Definition.read(file);
                     assertEquals(List.of(), cluster.warnings());
+                    assertEquals(
+                            List.of(init.endpoint(), init.network(), init.etcd()),
+                            List.of(cluster.endpoint(), cluster.network(), cluster.etcd()));
                     versions.add(cluster.kubernetes().toString());
                 }
             }
         }
-        assertEquals(List.of("1.36.4", "1.36.4", "1.37.2"), versions);
+        assertEquals(List.of("1.35.8", "1.35.8", "1.36.4"), versions);
     }
 
     @Test

@@ -39,7 +39,7 @@ class TutorialTest {
             }
         }
         user.hasCluster(lab.get("KHA_LAB_UPGRADES"));
-        user.site.usedSiteAndRegistry();
+        user.site.usedRegistry();
         assertEquals(List.of(), notPrinted, "the page shows these lines");
     }
 
