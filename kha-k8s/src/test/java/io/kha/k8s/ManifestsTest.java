@@ -12,6 +12,7 @@ import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Definition;
+import io.kha.Event;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.Loss;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Manifests as add-ons, on simulated hosts. */
 public class ManifestsTest {
@@ -241,6 +244,32 @@ public class ManifestsTest {
                  spec: {group: certs.example, scope: Cluster, names: {kind: ClusterIssuer, plural: clusterissuers}}}""");
         Converged.to(kha, cluster);
         assertTrue(exists("/apis/certs.example/v1/clusterissuers/own"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"default, Namespaced, namespaces/default/issuers/own", "certs, Cluster, issuers/own"})
+    void theScopeOfAKindIsLearnedDuringTheApply(String namespace, String scope, String path) {
+        var cluster = with(
+                maps("operator", "one"),
+                Manifests.of("issuers", "{apiVersion: certs.example/v1, kind: Issuer, metadata: {name: own}}")
+                        .namespace(namespace));
+        var crd = """
+                {metadata: {name: issuers.certs.example},
+                 spec: {group: certs.example, scope: %s, names: {kind: Issuer, plural: issuers}}}""".formatted(scope);
+        kha.apply(kha.plan(cluster), event -> {
+                    if (event instanceof Event.Proven && event.step().equals("manifests/operator")) {
+                        fleet.ask(
+                                "POST",
+                                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                                "application/json",
+                                crd);
+                    }
+                })
+                .orThrow();
+        assertTrue(exists("/apis/certs.example/v1/" + path));
+        Converged.check(kha, cluster);
+        Converged.to(kha, PLAIN);
+        assertFalse(exists("/apis/certs.example/v1/" + path));
     }
 
     @Test

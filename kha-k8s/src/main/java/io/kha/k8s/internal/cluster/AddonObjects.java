@@ -61,6 +61,25 @@ final class AddonObjects {
             return foreign && Records.ifKnown(() -> served(api).isEmpty()).orElse(false);
         }
 
+        /** Whether only the API can tell if it belongs to a namespace. */
+        boolean hasOpenScope() {
+            return foreign
+                    && !kind().startsWith("Cluster")
+                    && Doc.parse(assumed.body()).namespace().isEmpty();
+        }
+
+        /** Where else it may be, as long as the API has not told. */
+        Optional<Desired> otherScope(Seen api) {
+            if (!hasOpenScope()
+                    || Records.ifKnown(() -> served(api).isPresent()).orElse(false)) {
+                return Optional.empty();
+            }
+            var guess = Kinds.assumed(object);
+            var other = assumed.at(object, new Kinds.Resource(guess.plural(), !guess.namespaced()));
+            return Optional.of(other.named(other.name()
+                    + (guess.namespaced() ? ", if it is cluster-scoped" : " in default, if it is namespaced")));
+        }
+
         private Optional<Kinds.Resource> served(Seen api) {
             return Doc.object(api, discovery()).flatMap(list -> Kinds.served(list, kind()));
         }
