@@ -164,6 +164,16 @@ class HungServerTest {
         }
     }
 
+    @Test
+    void aWriteWaitsLongerThanARead_becauseWebhooksTakeTheirTime() throws Exception {
+        try (var api = connect(new Deadlines(SHORT.connect(), SHORT.read(), Duration.ofSeconds(30)))) {
+            server.writing = SHORT.read().plusSeconds(1);
+            var op = ObjectOps.create("create", "/api/v1/nodes", "/api/v1/nodes/x", io.kha.transport.Content.of("{}"));
+            var reply = api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE);
+            assertTrue(reply.results().get(0).ok());
+        }
+    }
+
     private void timesOut() {
         var e = assertTimeoutPreemptively(
                 Duration.ofSeconds(30), () -> assertThrows(TransportException.class, () -> connect(SHORT)));

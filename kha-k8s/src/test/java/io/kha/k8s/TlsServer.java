@@ -46,6 +46,8 @@ final class TlsServer implements AutoCloseable {
     /** Answers with all that is taken. */
     volatile boolean flood;
 
+    /** How long a POST takes. */
+    volatile Duration writing = Duration.ZERO;
     /** Ends a connection after each answer, without having said so. */
     volatile boolean leaves;
 
@@ -134,6 +136,7 @@ final class TlsServer implements AutoCloseable {
                 }
                 if (request.startsWith("POST")) {
                     posts.incrementAndGet();
+                    Thread.sleep(writing.toMillis());
                 }
                 respond(socket, request);
                 if (leaves) {

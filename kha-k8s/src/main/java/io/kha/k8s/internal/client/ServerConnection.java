@@ -49,11 +49,12 @@ final class ServerConnection implements AutoCloseable {
     /**
      * Carries out a request.
      *
-     * @param deadlines of opening, of each read, and of the whole
+     * @param limits of opening, of each read, and of the whole
      * @throws IOException when there was no answer; after that it is of no use
      */
-    ApiAnswer ask(Request request, ExecutorService threads, Deadlines deadlines)
+    ApiAnswer ask(Request request, ExecutorService threads, Deadlines limits)
             throws IOException, InterruptedException {
+        var deadlines = limits.of(request);
         var begun = System.nanoTime();
         try {
             var answer = threads.submit(() -> carryOut(request));
