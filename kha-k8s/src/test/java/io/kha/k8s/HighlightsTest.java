@@ -113,6 +113,16 @@ class HighlightsTest {
     }
 
     @Test
+    void aProgramsChangeIsNoEditOfTheSecretsThatTheFileNames() throws IOException {
+        Files.writeString(folder.resolve("secrets.key"), "A".repeat(43) + "=");
+        var text = BUILT + "kubeadm: {encryptionKeys: [{file: secrets.key}]}\n";
+        apply(text);
+        var summary = kha.plan(defined(text).with(c -> c.maintenance(m -> m.hostUpdate("now"))))
+                .summary();
+        assertTrue(summary.contains("hostUpdate=now") && !summary.contains("encryptionKeys"), summary);
+    }
+
+    @Test
     void anUpgrade() throws IOException {
         var plan = plan(BUILT.replace("1.35.8", "1.36.4"));
         begins(plan, """

@@ -8,6 +8,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.Etcd;
 import io.kha.HttpProxy;
 import io.kha.Plan;
 import io.kha.Problem;
@@ -205,6 +206,16 @@ class SentContainerdTest extends WithSnapshots {
                 List.of(hosts.get(1).name()),
                 errors.stream().map(Problem::where).toList());
         says("set .downloads(d -> d.version(\"runc\", \"1.5.3\"))", errors);
+    }
+
+    @Test
+    void theOnlyApiserverOutlivesItsContainerd() {
+        start(SimulatedFleet.of(hosts));
+        cluster = sixLines("1.34.3", 2).with(c -> c.etcd(Etcd.stacked()));
+        Converged.to(kha, with("2.1.4"));
+        var summary = kha.plan(with("2.3.4")).summary();
+        says("drains 3 nodes", summary);
+        assertFalse(summary.contains("the API is away"), summary);
     }
 
     @Test

@@ -177,7 +177,9 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
 
         @Override
         public Map<String, String> of(String where, Object secret) {
-            return reference(where).orElseGet(() -> {
+            // After a program's change, only the content tells which reference still holds.
+            var origin = sources.of(where, secret).entrySet().stream().findFirst();
+            return reference(where).or(() -> origin.map(it -> needed(where, it.getKey(), sources.paths().getOrDefault(it.getValue(), it.getValue())))).orElseGet(() -> {
                 var file = where.replace('/', '_');
                 needs.put(where, "a secret that a program gave; put it into the file " + file);
                 return Map.of("file", file);
@@ -199,11 +201,13 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         private Optional<Map<String, String>> reference(String where) {
             return Stream.of("file", "env", "secret")
                     .flatMap(kind -> Stream.ofNullable(sources.names().get(Value.beneath(where, kind)))
-                            .map(name -> {
-                                needs.put(where, (kind.equals("env") ? "the variable " : "the " + kind + " ") + name);
-                                return Map.of(kind, name);
-                            }))
+                            .map(name -> needed(where, kind, name)))
                     .findFirst();
+        }
+
+        private Map<String, String> needed(String where, String kind, String name) {
+            needs.put(where, (kind.equals("env") ? "the variable " : "the " + kind + " ") + name);
+            return Map.of(kind, name);
         }
 
         Map<String, Object> mapping(Map<?, ?> given, String where) {

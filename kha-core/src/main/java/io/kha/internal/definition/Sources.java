@@ -50,7 +50,7 @@ public record Sources(
 
     /** What still holds after a program has changed any settings. */
     public Sources afterChange() {
-        return new Sources(Map.of(), Map.of(), origins, Map.of(), confined);
+        return new Sources(Map.of(), paths, origins, Map.of(), confined);
     }
 
     /** Goes by the content, because a program may have replaced the secret, or moved its add-on. Empty if no name fits. */

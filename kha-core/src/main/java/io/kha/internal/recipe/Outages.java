@@ -54,7 +54,9 @@ public final class Outages {
     private static boolean isFelt(Availability.Disruption it, Cluster cluster) {
         return switch (it.outage()) {
             case EVICTION -> isLastForItsPods(it.host(), cluster);
-            case APISERVER_RESTART, ETCD_RESTART, ETCD_DEFRAGMENTED -> it.stopsApi();
+            // Static pods outlive containerd. Its step declares their restart only to keep a quorum in case it fails.
+            case APISERVER_RESTART, ETCD_RESTART, ETCD_DEFRAGMENTED ->
+                it.stopsApi() && !it.step().equals(StepId.UPGRADE_CONTAINERD.id());
             default -> true;
         };
     }
