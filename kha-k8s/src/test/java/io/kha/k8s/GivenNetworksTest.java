@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addons;
+import io.kha.Backup;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -14,13 +15,17 @@ import io.kha.Loss;
 import io.kha.Manifests;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.Secret;
 import io.kha.ServiceProxy;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.SimulatedFleet;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -170,6 +175,42 @@ class GivenNetworksTest {
         fleet.ask("DELETE", "/apis/apps/v1/namespaces/tigera-operator/deployments/tigera-operator", "", "");
         fleet.ask("DELETE", "/apis/apps/v1/namespaces/calico-system/daemonsets/calico-node", "", "");
         says(kha.verify(cluster), "calico-system/DaemonSet/calico-node: does not exist");
+    }
+
+    @Test
+    void aRestoreAndItsUndoing_restartThePodsWhoseAddressesCalicoForgets(@TempDir Path folder) {
+        var cluster = built(ONE);
+        var backup = Backup.at(folder.resolve("backup")).encrypted(Secret.of("a passphrase for one test"));
+        var taken = fleet.clock().instant();
+        kha.backup(cluster, backup);
+        fleet.advance(Duration.ofHours(1));
+        useIpam(cluster, "host-local");
+        assertFalse(kha.restore(cluster, backup).diff().contains("restore-pods"), "the hosts keep the addresses");
+
+        useIpam(cluster, "calico-ipam");
+        var restored = fleet.clock().instant();
+        restartsPodsSince(taken, kha.restore(cluster, backup));
+        fleet.advance(Duration.ofHours(1));
+        restartsPodsSince(restored, kha.undoRestore(cluster));
+    }
+
+    private void useIpam(Cluster cluster, String type) {
+        var configuration = "{\"plugins\": [{\"type\": \"calico\", \"ipam\": {\"type\": \"" + type + "\"}}]}";
+        for (var host : cluster.hosts()) {
+            fleet.host(host.name()).write("/etc/cni/net.d/10-calico.conflist", configuration);
+        }
+    }
+
+    private void restartsPodsSince(Instant time, Plan plan) {
+        var script = "restore-pods.* after " + Instant.ofEpochSecond(time.getEpochSecond() - 60);
+        assertEquals(
+                2,
+                plan.steps().stream()
+                        .filter(step -> step.ops().toString().matches("(?s).*stop kubelet.*" + script + ".*"))
+                        .count(),
+                plan::diff);
+        says(plan.summary(), "pods whose addresses are newer than the restored data restart");
+        kha.apply(plan).orThrow();
     }
 
     @Test

@@ -249,6 +249,9 @@
 - why: named
   steps: [restore/rebuilt]
   ops: [script rebuild, write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*, remove /var/lib/kha/restore-wiping, remove /var/lib/kha/rotation*]
+- why: the kubelet starts these pods again, with their volumes
+  steps: [restore/stopped]
+  ops: [script restore-pods]
 - why: named
   steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
   ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,

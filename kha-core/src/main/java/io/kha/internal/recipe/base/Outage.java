@@ -12,6 +12,9 @@ public enum Outage {
     /** In place of that where no master has an apiserver. */
     RESTORE_WITHOUT_API("this plan takes back every change since the backup", RESTORE.remedy),
     UNDO("this plan stops the API while etcd gets its former data back", "choose the time of the apply"),
+    PODS_READDRESSED(
+            "pods whose addresses are newer than the restored data restart, because Calico forgets them: on all nodes at once, regardless of PodDisruptionBudgets; those with restartPolicy Never fail for good",
+            "choose the time of the apply, and afterwards reboot the nodes that this plan leaves out"),
     RESET(
             "this plan destroys the cluster and all its data",
             "check that the definition names all hosts; others are not reset"),

@@ -92,6 +92,9 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
         reads.addAll(List.of(Restore.NOTE, RestoreProgress.BEGUN));
+        if (stage == Restore.Stage.STOPPED) {
+            reads.addAll(PodAddresses.reads(scope.cluster()));
+        }
         if (stage == Restore.Stage.SERVING) {
             reads.addAll(List.of(Apiservers.MANIFEST, STOPPING));
         }
@@ -202,7 +205,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
         return ops;
     }
 
-    private static List<Op> stop(Seen seen, Fleet fleet, boolean first) {
+    private List<Op> stop(Seen seen, Fleet fleet, boolean first) {
         var cluster = fleet.cluster();
         var ops = new ArrayList<Op>();
         if (cluster.etcdMembers().contains(seen.host())) {
@@ -221,6 +224,9 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
             ops.addAll(Components.of(cluster).end());
         }
         running.forEach(unit -> ops.add(new Op.Unit(unit, Op.Unit.Action.STOP)));
+        if (first || !running.isEmpty()) {
+            ops.addAll(PodAddresses.release(restore, seen, fleet));
+        }
         if (cluster.etcdMembers().contains(seen.host()) && !cluster.etcd().isStacked()) {
             if (cluster.etcd().containers(cluster.runtime())) {
                 ops.addAll(
@@ -262,6 +268,9 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
+        if (PodAddresses.areReleasedBy(ops)) {
+            return Set.of(Outage.PODS_READDRESSED);
+        }
         return stage == Restore.Stage.SWAPPED && restore.kind() == Restore.Kind.RESTORE
                 ? Set.of(Outage.RESTORE)
                 : stage == Restore.Stage.SWAPPED && restore.kind() == Restore.Kind.UNDO

@@ -100,6 +100,7 @@ final class HostScripts implements Program {
             case "snapshot-rescue" -> Snapshots.rescue(host, arguments, new String(input, StandardCharsets.UTF_8));
             case "snapshot-now" -> SnapshotTimers.now(host, arguments.get(0));
             case "restore-try" -> {} // simulated hosts have room and etcdutl
+            case "restore-pods" -> {} // simulated pods have no sandboxes
             case "restore-prepare" -> Snapshots.prepare(host, arguments);
             case "restore-swap" -> Snapshots.swap(host, arguments.get(0));
             case "restore-alarms" -> RestoreScripts.removeAlarms(host, arguments.get(0));
