@@ -66,8 +66,11 @@ public record StaticPods(Cluster cluster) implements Components {
      * Restarts a master's kubelet. One of another minor version replaces the static pods with two seconds of grace, which would cut requests
      * off. It also starts the new pods before it ends the former ones, and their programs would fail on the ports.
      */
-    private static Op restartKubelet() {
-        return HostScript.of("restart-master", "kube-scheduler", MANAGER).detached(Duration.ofMinutes(3), Map.of());
+    private Op restartKubelet() {
+        var script = cluster.etcd().isStacked()
+                ? HostScript.of("restart-master", "kube-scheduler", MANAGER, "etcd")
+                : HostScript.of("restart-master", "kube-scheduler", MANAGER);
+        return script.detached(Duration.ofMinutes(3), Map.of());
     }
 
     /**

@@ -8,10 +8,9 @@ if pid=$(systemctl show --value -p MainPID kubelet) && was=$("/proc/$pid/exe" --
 fi
 trap 'systemctl start kubelet' EXIT
 systemctl stop kubelet
-# These end while the apiserver serves on for its shutdown delay.
+# These end while the apiserver serves on for its shutdown delay. It uses etcd to its end.
 for program; do
-  if old=$(process "$program"); then kill "$old" || true; fi
+  if [ "$program" != etcd ] && old=$(process "$program"); then kill "$old" || true; fi
 done
 end kube-apiserver
 for program; do end "$program"; done
-[ ! -e /etc/kubernetes/manifests/etcd.yaml ] || end etcd # last, because the apiserver uses it to its end
