@@ -69,7 +69,8 @@ class InitOnHostsTest {
         user.types("kha apply");
         user.types("kha verify --deep");
         etcdIs("3.6");
-        assertEquals("", script.ssh("master-1", "find /proc/$(pidof etcd)/root/usr -name sh"), "etcd's image has a shell");
+        assertEquals(
+                "", script.ssh("master-1", "find /proc/$(pidof etcd)/root/usr -name sh"), "etcd's image has a shell");
     }
 
     /** After the upgrade, so that etcd 3.6 starts on what 3.5 has written. */
@@ -100,7 +101,9 @@ class InitOnHostsTest {
         user.types("kha restore survivor.backup --confirm prod" + KEY);
         becomesHealthy();
         var kept = configMaps();
-        assertEquals(List.of(), confirmed.stream().filter(name -> !kept.contains(name)).toList());
+        assertEquals(
+                List.of(),
+                confirmed.stream().filter(name -> !kept.contains(name)).toList());
         System.out.println("    all " + confirmed.size() + " confirmed writes are back");
         etcdIs("3.6");
     }
@@ -176,7 +179,9 @@ class InitOnHostsTest {
     }
 
     private List<String> configMaps() throws Exception {
-        return List.of(user.types(KUBECTL + "get configmaps -o jsonpath={..metadata.name}").strip().split(" "));
+        return List.of(user.types(KUBECTL + "get configmaps -o jsonpath={..metadata.name}")
+                .strip()
+                .split(" "));
     }
 
     private void etcdIs(String minor) {

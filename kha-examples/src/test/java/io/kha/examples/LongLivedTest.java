@@ -88,7 +88,8 @@ class LongLivedTest extends LongLivedCluster {
         assertEquals(List.of(), diagnosis.missing());
         try (var zip = new ZipFile(diagnosis.file().toFile())) {
             assertTrue(
-                    zip.stream().anyMatch(it -> it.getName().matches(".*master-1/.*etcd.*log.*") && it.getSize() > 1000),
+                    zip.stream()
+                            .anyMatch(it -> it.getName().matches(".*master-1/.*etcd.*log.*") && it.getSize() > 1000),
                     () -> zip.stream().toList().toString());
         }
         var adopted = kha.adopt(cluster.masters().get(0));
@@ -161,7 +162,9 @@ class LongLivedTest extends LongLivedCluster {
 
         var window = new MaintenanceWindow(closing.minusHours(1), closing, ZoneOffset.UTC);
         var outcome = kha.apply(plan, Progress.console(), Cancellation.outside(window));
-        says(Outcome.Cancelled.WINDOW, assertInstanceOf(Outcome.Cancelled.class, outcome).reason());
+        says(
+                Outcome.Cancelled.WINDOW,
+                assertInstanceOf(Outcome.Cancelled.class, outcome).reason());
         assertEquals(MASTER, script.ssh(MASTER, "test ! -e /run/reboot-required && uniq /srv/gated"));
         assertEquals("", admin("get nodes -o jsonpath={..unschedulable}"));
 

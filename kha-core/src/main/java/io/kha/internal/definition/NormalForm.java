@@ -179,11 +179,14 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         public Map<String, String> of(String where, Object secret) {
             // After a program's change, only the content tells which reference still holds.
             var origin = sources.of(where, secret).entrySet().stream().findFirst();
-            return reference(where).or(() -> origin.map(it -> needed(where, it.getKey(), sources.paths().getOrDefault(it.getValue(), it.getValue())))).orElseGet(() -> {
-                var file = where.replace('/', '_');
-                needs.put(where, "a secret that a program gave; put it into the file " + file);
-                return Map.of("file", file);
-            });
+            return reference(where)
+                    .or(() -> origin.map(it ->
+                            needed(where, it.getKey(), sources.paths().getOrDefault(it.getValue(), it.getValue()))))
+                    .orElseGet(() -> {
+                        var file = where.replace('/', '_');
+                        needs.put(where, "a secret that a program gave; put it into the file " + file);
+                        return Map.of("file", file);
+                    });
         }
 
         @Override

@@ -74,7 +74,8 @@ public final class RaftSnapshot {
         var listed = ids("listed ", told);
         return listed.isEmpty() || raft.equals(listed)
                 ? Optional.empty()
-                : Optional.of("the member's raft snapshot has the voters " + raft + ", but its member list has " + listed);
+                : Optional.of(
+                        "the member's raft snapshot has the voters " + raft + ", but its member list has " + listed);
     }
 
     private static SortedSet<String> ids(String prefix, String told) {

@@ -52,8 +52,7 @@ final class ServerConnection implements AutoCloseable {
      * @param limits of opening, of each read, and of the whole
      * @throws IOException when there was no answer; after that it is of no use
      */
-    ApiAnswer ask(Request request, ExecutorService threads, Deadlines limits)
-            throws IOException, InterruptedException {
+    ApiAnswer ask(Request request, ExecutorService threads, Deadlines limits) throws IOException, InterruptedException {
         var deadlines = limits.of(request);
         var begun = System.nanoTime();
         try {

@@ -49,7 +49,8 @@ record KubeProxyConfig(Map<String, String> data) {
         return DaemonSets.startedWith(daemonSet).isEmpty()
                 && daemonSet.annotation(NOTE).isEmpty()
                 && !times.isEmpty()
-                && times.stream().noneMatch(it -> it.isEmpty() || Doc.instant(it).isAfter(daemonSet.created()));
+                && times.stream()
+                        .noneMatch(it -> it.isEmpty() || Doc.instant(it).isAfter(daemonSet.created()));
     }
 
     /** The digest of all of it. */

@@ -120,7 +120,7 @@ final class ManifestsApplied extends ApiStep implements Destructive {
                 ? "; so far, " + change.reason()
                 : "";
         return objects.refusal(addon.name())
-                .orElseGet(
-                        () -> Decision.change(OPEN + known, Lists.concat(changes(seen, fleet).bound(), inOtherScopes(api, fleet))));
+                .orElseGet(() -> Decision.change(
+                        OPEN + known, Lists.concat(changes(seen, fleet).bound(), inOtherScopes(api, fleet))));
     }
 }
