@@ -1,7 +1,6 @@
 arguments: [/var/lib/etcd/member, '10000', 'https://127.0.0.1:2379']
 defining: {etcdctl: [/usr/local/bin/etcdctl], curl_etcd: [curl]}
 files:
-  /var/lib/etcd/member/wal/0-0.wal: "\b\x01\x10\x02\x18\n\"@\brequest"
   /var/lib/etcd/member/snap/db: data
   /state/index: '3000'
 helpers: |

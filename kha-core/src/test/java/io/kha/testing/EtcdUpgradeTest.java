@@ -101,7 +101,7 @@ class EtcdUpgradeTest {
     }
 
     @Test
-    void aRaftSnapshotComesBefore36_andAfterItsMembersChange() throws IOException {
+    void aRaftSnapshotComesBefore36_andWhenItsMembersChange() throws IOException {
         lab = new Lab(lab.cluster, new Lab().fleet); // with hosts for more members
         apply("3.5.33", Map.of());
         send("3.5.33", Map.of("log-level", "warn"));

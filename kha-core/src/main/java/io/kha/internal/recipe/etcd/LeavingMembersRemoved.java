@@ -54,13 +54,13 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
                     SurvivingMembers.wayBack(fleet));
         }
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
-        var ops = new ArrayList<Op>();
+        // First, because no plan comes back here after the last removal.
+        var ops = new ArrayList<Op>(RaftSnapshot.ifWanted36(seen, fleet));
         for (var host : leaving) {
             ops.add(etcdctl.awaitHealthy(staying));
             ops.add(etcdctl.change("remove", host, staying));
         }
         ops.add(etcdctl.awaitHealthy(staying));
-        ops.addAll(RaftSnapshot.ifWanted36(seen, fleet));
         return Decision.change(list.known() ? "etcd has the members " + leaving : "etcd's member list is unknown", ops);
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /**
  * etcd 3.6 can lose a change of members. It saves a raft snapshot in the middle of replaying its WAL if that is long, or has an earlier
  * cluster version: 3.5, or the 3.0 of a cluster that formed before all members ran. That snapshot has the voters of its index, but today's
- * member list, so the next replay rejects all later changes as done. A snapshot after the last change prevents that. 3.7 rejects none.
+ * member list, so the next replay rejects all later changes as done. A recent snapshot past those versions prevents that. 3.7 rejects none.
  */
 public final class RaftSnapshot {
     private static final List<String> CURL = List.of(

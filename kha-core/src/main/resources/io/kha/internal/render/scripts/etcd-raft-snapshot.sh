@@ -1,11 +1,6 @@
-# plan: if etcd's members have changed lately, list its alarms about $2 times, so that a raft snapshot follows the change
+# plan: unless etcd has a recent raft snapshot, list its alarms about $2 times, so that one is due
 # etcd has no command for a raft snapshot: it saves one every so many entries. kha defines etcdctl and curl_etcd for the member at this URL.
 member=$1 count=$2 url=$3
-
-# In protobuf, an entry of the type ConfChange. Those of the first members have the ID 0, which ends a line for -z.
-status=0
-grep -Eqz $'\x08\x01\x10.{1,9}\x18.{1,9}".{1,2}\x08.{5}' "$member"/wal/*.wal || status=$?
-[ $status != 1 ] || return 0
 
 applied() { etcdctl endpoint status -w json 2>&1 | sed 's/.*"raftAppliedIndex":\([0-9]*\).*/index=\1/'; }
 read_index() {
@@ -30,7 +25,7 @@ list_alarms() {
   etcdctl "--endpoints=$urls" endpoint health 2>&1 || true
 }
 read_index
-last=$((index + count)) # 3.5 may save fewer snapshots than 3.6, whose replay then saves one after the change
+last=$((index + count)) # 3.5 may save fewer snapshots than 3.6, whose replay then saves one after the last change of members
 until has_snapshot || ((index > last)); do
   before=$index
   checked=$(list_alarms)
