@@ -121,6 +121,28 @@ class EtcdUpgradeTest {
     }
 
     @Test
+    void aJoinThatEndsAfterThePromotionStillGetsItsRaftSnapshot() throws IOException {
+        lab = new Lab(lab.cluster, new Lab().fleet);
+        apply("3.6.14", Map.of());
+        define(c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3"));
+        lab.fleet.failAt(p -> String.valueOf(p.op()).contains("etcd-raft-snapshot"), Failure.exit(1, "ended"));
+        says("etcd/joined", lab.apply());
+        assertEquals(List.of("etcd/joined", "etcd/joined"), raftSnapshots());
+        lab.apply().orThrow();
+        lab.isDone();
+    }
+
+    @Test
+    void aPackageOf36GetsARaftSnapshotToo() {
+        lab = new Lab(lab.cluster, new Lab().fleet);
+        lab.fleet.parts().repository.add("etcd-server", "3.6.14-1", "/usr/bin/etcd", "etcd.service", "/usr/bin/etcd");
+        lab.apply().orThrow();
+        define(c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3"));
+        assertEquals(List.of("etcd/joined", "etcd/joined"), raftSnapshots());
+        lab.apply().orThrow();
+    }
+
+    @Test
     void aStackedMemberGetsARaftSnapshotBefore36() {
         build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()));
         define(c -> c.kubernetes("1.33.5"));

@@ -4,6 +4,7 @@ import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
@@ -22,6 +23,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,8 @@ import java.util.stream.Stream;
  * adds none beside them: leaving hosts that do not answer, and the former selves of hosts that were installed anew.
  */
 public final class EtcdJoined extends NamedStep implements MaintenanceStep {
+    private static final Unfinished SNAPSHOT = new Unfinished("raft-snapshot");
+
     public EtcdJoined() {
         super(StepId.ETCD_JOINED, "the host is a member of etcd");
     }
@@ -41,7 +45,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        return Lists.with(member.reads(), Read.file(Notes.ETCD_FORMED), member.healthRead(), member.membersRead());
+        return Lists.with(member.reads(), Read.file(Notes.ETCD_FORMED), member.healthRead(), member.membersRead(), SNAPSHOT.read());
     }
 
     /** Whether etcd exists, and nothing was done yet to make this host a member. */
@@ -67,7 +71,11 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
         var member = EtcdMember.of(host, fleet);
         var begun = isBegun(seen, fleet) && !member.healthy(seen);
         if (!begun && !isNew(seen, fleet)) {
-            return Decision.satisfied();
+            return seen.get(SNAPSHOT.read()).exists() && member.healthy(seen)
+                    ? Decision.change(
+                            "an earlier run did not finish",
+                            SNAPSHOT.around(seen, List.of(RaftSnapshot.afterChanges(member))))
+                    : Decision.satisfied();
         }
         var cluster = fleet.cluster();
         if (fleet.answering(cluster.etcdMembers()).size()
@@ -116,9 +124,9 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
             ops.addAll(member.start(seen, entering));
         }
         ops.add(member.awaitAnswer());
-        ops.add(etcdctl.change("promote", host, voters));
-        ops.add(member.awaitHealthy());
-        ops.addAll(RaftSnapshot.ifWanted36(seen, fleet));
+        var promotion = List.<Op>of(etcdctl.change("promote", host, voters), member.awaitHealthy());
+        var snapshot = RaftSnapshot.ifWanted36(seen, fleet);
+        ops.addAll(snapshot.isEmpty() ? promotion : SNAPSHOT.around(seen, Lists.concat(promotion, snapshot)));
         return Decision.change(
                 begun
                         ? "an earlier run did not finish"

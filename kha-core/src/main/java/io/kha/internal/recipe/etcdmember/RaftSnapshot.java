@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
@@ -48,16 +49,24 @@ public final class RaftSnapshot {
                 .detached(Duration.ofMinutes(30), Map.of());
     }
 
-    /** The same for an external member, if the definition's image or binary is 3.6. */
+    /** The same for an external member, if the definition's image or binary, or the members' package, is 3.6. */
     public static List<Op> ifWanted36(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var given = cluster.etcd().containers(cluster.runtime())
                 || fleet.inventory().programs().containsKey("etcd");
-        return given && !cluster.etcd().isStacked()
-                ? EtcdVersions.wanted(seen, fleet).filter(next -> next.getMinor() == 6).stream()
-                        .map(any -> afterChanges(EtcdMember.of(seen.host(), fleet)))
-                        .toList()
-                : List.of();
+        if (cluster.etcd().isStacked()) {
+            return List.of();
+        }
+        // A plan cannot know the package that a new member will get.
+        var asked = given
+                ? Optional.of(seen)
+                : fleet.answering(cluster.etcdMembers()).stream()
+                        .map(fleet::seen)
+                        .filter(member -> member.file(Notes.ETCD_FORMED).exists())
+                        .findFirst();
+        return asked.flatMap(member -> EtcdVersions.wanted(member, fleet)).filter(next -> next.getMinor() == 6).stream()
+                .map(any -> afterChanges(EtcdMember.of(seen.host(), fleet)))
+                .toList();
     }
 
     public static Read.Command votersRead(EtcdMember member) {
