@@ -3,10 +3,10 @@ package io.kha.k8s;
 import io.kha.Secret;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
-import io.kha.internal.pki.KeyMaker;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Profile;
+import io.kha.testing.SimulatedFleet;
 import io.kubernetes.client.util.SSLUtils;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -63,14 +63,16 @@ final class TlsServer implements AutoCloseable {
     private final CertificateAuthority authority;
     private final Leaf admin;
 
+    /** In a busy JVM, new RSA keys can take longer than a test may. */
+    private static final SimulatedFleet KEYS = SimulatedFleet.of(Examples.ha());
+
     TlsServer() throws Exception {
         this(LeafRequest.YEAR);
     }
 
     /** One whose certificate lasts so long. */
     TlsServer(Duration validity) throws Exception {
-        var random = new SecureRandom();
-        var issuer = new Issuer(random, KeyMaker.rsa(random));
+        var issuer = new Issuer(new SecureRandom(), () -> KEYS.simulatedKey().orElseThrow());
         var now = Instant.now();
         authority = issuer.authority("kubernetes", Duration.ofDays(1), now);
         admin = issuer.leaf(authority, LeafRequest.client("kubernetes-admin", "system:masters"), now);
