@@ -152,7 +152,9 @@ class CalicoTest extends OnTheLab {
     void isBuiltFromItsManifest() throws IOException {
         var manifest = Files.readString(Path.of(lab.get("KHA_LAB_NETWORK"), "calico-vxlan.yaml"))
                 .replace("value: \"CrossSubnet\"", "value: \"Always\"")
-                .replaceFirst("( +)- name: FELIX_HEALTHENABLED", "$1- {name: FELIX_USAGEREPORTINGENABLED, value: 'false'}\n$0");
+                .replaceFirst(
+                        "( +)- name: FELIX_HEALTHENABLED",
+                        "$1- {name: FELIX_USAGEREPORTINGENABLED, value: 'false'}\n$0");
         build(init.with(c -> c.network(Cni.manifest(PODS, manifest))));
     }
 
@@ -166,7 +168,8 @@ class CalicoTest extends OnTheLab {
     }
 
     private Backup backup() {
-        return Backup.at(Path.of(lab.get("LAB_STATE"), "calico.backup")).encrypted(Secret.of("a passphrase for one test"));
+        return Backup.at(Path.of(lab.get("LAB_STATE"), "calico.backup"))
+                .encrypted(Secret.of("a passphrase for one test"));
     }
 
     private void apply(Plan plan) {
@@ -246,7 +249,8 @@ class CalicoTest extends OnTheLab {
             for (var slot : block.at("spec", "allocations").items()) {
                 if (slot.text().matches("\\d+")) {
                     var owner = block.at("spec", "attributes").items().get(Integer.parseInt(slot.text()));
-                    known.add(owner.text("secondary", "pod").replaceFirst("-\\w+$", "") + " 10.244." + octets[2] + "." + last);
+                    known.add(owner.text("secondary", "pod").replaceFirst("-\\w+$", "") + " 10.244." + octets[2] + "."
+                            + last);
                 }
                 last++;
             }
@@ -265,7 +269,9 @@ class CalicoTest extends OnTheLab {
     }
 
     private List<Doc> items(String what) {
-        return Doc.parse(asAdmin("get " + what + " -o json 2>/dev/null")).at("items").items();
+        return Doc.parse(asAdmin("get " + what + " -o json 2>/dev/null"))
+                .at("items")
+                .items();
     }
 
     private void create(String object) {
@@ -273,6 +279,7 @@ class CalicoTest extends OnTheLab {
     }
 
     private String asAdmin(String arguments) {
-        return script.ssh("master-1", "kubectl --kubeconfig /etc/kubernetes/admin.conf " + arguments).strip();
+        return script.ssh("master-1", "kubectl --kubeconfig /etc/kubernetes/admin.conf " + arguments)
+                .strip();
     }
 }

@@ -45,7 +45,12 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var member = EtcdMember.of(scope);
-        return Lists.with(member.reads(), Read.file(Notes.ETCD_FORMED), member.healthRead(), member.membersRead(), SNAPSHOT.read());
+        return Lists.with(
+                member.reads(),
+                Read.file(Notes.ETCD_FORMED),
+                member.healthRead(),
+                member.membersRead(),
+                SNAPSHOT.read());
     }
 
     /** Whether etcd exists, and nothing was done yet to make this host a member. */
