@@ -17,6 +17,7 @@ final class SchemaExamples {
     private static final Set<String> OTHERS = Set.of(
             "ipFamilyPolicy",
             "imagePullPolicy",
+            "restartPolicy",
             "storageClassName",
             "minReadySeconds",
             "failSwapOn",
