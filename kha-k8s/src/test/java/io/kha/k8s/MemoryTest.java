@@ -113,7 +113,7 @@ class MemoryTest {
     /** What is found while it talks. */
     private Set<String> talk() throws Exception {
         var host = new LoopbackHost();
-        try (var server = new TlsServer()) {
+        try (var server = TlsServer.withNewKeys()) {
             var kubeconfig = server.kubeconfig();
             host.route("192.168.60.80:8443", server.port());
             note(kubeconfig);

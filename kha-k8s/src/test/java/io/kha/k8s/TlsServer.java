@@ -3,6 +3,7 @@ package io.kha.k8s;
 import io.kha.Secret;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
+import io.kha.internal.pki.KeyMaker;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Profile;
@@ -72,7 +73,16 @@ final class TlsServer implements AutoCloseable {
 
     /** One whose certificate lasts so long. */
     TlsServer(Duration validity) throws Exception {
-        var issuer = new Issuer(new SecureRandom(), () -> KEYS.simulatedKey().orElseThrow());
+        this(validity, () -> KEYS.simulatedKey().orElseThrow());
+    }
+
+    /** One with keys that nothing else holds. Pooled keys stay on the heap. */
+    static TlsServer withNewKeys() throws Exception {
+        return new TlsServer(LeafRequest.YEAR, KeyMaker.rsa(new SecureRandom()));
+    }
+
+    private TlsServer(Duration validity, KeyMaker keys) throws Exception {
+        var issuer = new Issuer(new SecureRandom(), keys);
         var now = Instant.now();
         authority = issuer.authority("kubernetes", Duration.ofDays(1), now);
         admin = issuer.leaf(authority, LeafRequest.client("kubernetes-admin", "system:masters"), now);
