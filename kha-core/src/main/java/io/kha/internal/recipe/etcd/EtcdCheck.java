@@ -116,6 +116,14 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                             host.name(),
                             what + ", so etcd may not survive the failure of one member",
                             "make a backup and restore it, which gives all members a new raft state")));
+            if (RaftSnapshot.isUnreadable(member, status, seen)) {
+                findings.add(
+                        warning(
+                                host.name(),
+                                "the newest raft snapshot in " + member.data()
+                                        + "/snap cannot be read, so its voters were not checked",
+                                "verify again, since etcd may have been writing it; if the warning stays, check the host's disk"));
+            }
             for (var stranger : EtcdPart.ofStrangers(host, fleet).entrySet()) {
                 if (seen.get(stranger.getValue()).ok()) {
                     healthyStrangers++;

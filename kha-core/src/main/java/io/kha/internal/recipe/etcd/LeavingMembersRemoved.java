@@ -54,13 +54,13 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
                     SurvivingMembers.wayBack(fleet));
         }
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
-        // First, because no plan comes back here after the last removal.
-        var ops = new ArrayList<Op>(RaftSnapshot.ifWanted36(seen, fleet));
+        var ops = new ArrayList<Op>(List.of(etcdctl.awaitHealthy(staying)));
+        // Before the removals, because no plan comes back here after the last one.
+        ops.addAll(RaftSnapshot.ifWanted36(seen, fleet));
         for (var host : leaving) {
-            ops.add(etcdctl.awaitHealthy(staying));
             ops.add(etcdctl.change("remove", host, staying));
+            ops.add(etcdctl.awaitHealthy(staying));
         }
-        ops.add(etcdctl.awaitHealthy(staying));
         return Decision.change(list.known() ? "etcd has the members " + leaving : "etcd's member list is unknown", ops);
     }
 

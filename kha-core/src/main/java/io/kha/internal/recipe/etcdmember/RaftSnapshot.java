@@ -8,6 +8,7 @@ import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.Templates;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -75,16 +76,25 @@ public final class RaftSnapshot {
 
     /** How raft's voters differ from the member list in the newest snapshot of a member of 3.6. In 3.7 they may differ without harm. */
     public static Optional<String> wrongVoters(EtcdMember member, EtcdStatus status, Seen seen) {
-        if (!status.version().startsWith("3.6.")) {
-            return Optional.empty();
-        }
-        var told = seen.get(votersRead(member)).out();
+        var told = voters(member, status, seen)
+                .filter(CommandAnswer::ok)
+                .map(CommandAnswer::out)
+                .orElse("");
         var raft = ids("raft ", told);
         var listed = ids("listed ", told);
         return listed.isEmpty() || raft.equals(listed)
                 ? Optional.empty()
                 : Optional.of(
                         "the member's raft snapshot has the voters " + raft + ", but its member list has " + listed);
+    }
+
+    /** Whether the voters should be compared, but the snapshot could not be read. */
+    public static boolean isUnreadable(EtcdMember member, EtcdStatus status, Seen seen) {
+        return voters(member, status, seen).filter(answer -> !answer.ok()).isPresent();
+    }
+
+    private static Optional<CommandAnswer> voters(EtcdMember member, EtcdStatus status, Seen seen) {
+        return status.version().startsWith("3.6.") ? Optional.of(seen.get(votersRead(member))) : Optional.empty();
     }
 
     private static SortedSet<String> ids(String prefix, String told) {

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.upgrade;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.Version;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
@@ -122,8 +123,9 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
 
     private static boolean bringsEtcd36(Cluster cluster, Optional<String> running) {
         return cluster.etcd().isStacked()
-                && cluster.kubernetes().atLeast(1, 34)
-                && running.filter(version -> version.startsWith("1.33.")).isPresent();
+                && Release.of(cluster).stackedEtcd().equals("3.6")
+                && running.map(version -> new Release(Version.parse(version)).stackedEtcd())
+                        .equals(Optional.of("3.5"));
     }
 
     private static Optional<Decision> refusal(Seen seen, Fleet fleet) {
