@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -54,9 +55,8 @@ public final class Outages {
     private static boolean isFelt(Availability.Disruption it, Cluster cluster) {
         return switch (it.outage()) {
             case EVICTION -> isLastForItsPods(it.host(), cluster);
-            // Static pods outlive containerd. Its step declares their restart only to keep a quorum in case it fails.
             case APISERVER_RESTART, ETCD_RESTART, ETCD_DEFRAGMENTED ->
-                it.stopsApi() && !it.step().equals(StepId.UPGRADE_CONTAINERD.id());
+                it.stopsApi() && !Trait.KEEPS_STATIC_PODS.isOf(it.step());
             default -> true;
         };
     }

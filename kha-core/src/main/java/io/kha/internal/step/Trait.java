@@ -53,6 +53,8 @@ public enum Trait {
     MAINTAINS,
     /** New hosts may join before it. */
     YIELDS_TO_JOINS,
+    /** Static pods keep running. The step declares their restart only to keep a quorum in case it fails. */
+    KEEPS_STATIC_PODS,
     DRAINS_FOR_RESET,
     RESETS_HOST,
     DESTROYS_CLUSTER,
