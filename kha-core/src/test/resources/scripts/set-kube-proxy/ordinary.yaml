@@ -1,4 +1,5 @@
 use: addons
+using: [addons, rolled-around]
 arguments: [5]
 defining: {documents: [printf, '%s', "mode: ipvs\n"]}
 answers:

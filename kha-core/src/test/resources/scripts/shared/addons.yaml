@@ -10,6 +10,7 @@ files:
   /state/kube-proxy: r.example.org/kube-proxy:v1.35.6
   /state/coredns: r.example.org/coredns:v1.9.3
 answers:
+  as_master get nodes --no-headers: echo m1 Ready
   system get configmap kubeadm-config *: cat /state/kubeadm-config
   system get * --ignore-not-found -o jsonpath=image=*: |
     [[ $call =~ (daemonset|deployment)/([a-z-]+) ]]

@@ -1,7 +1,7 @@
 use: addons
+using: [addons, rolled-around]
 arguments: [v1.36.2, 5, kha]
 answers:
-  as_master get nodes --no-headers: echo m1 Ready
   kubeadm init phase addon coredns --print-manifest --config /run/kha-stored.yaml: echo roles
   as_master auth reconcile -f -: |
     [ -z "$input" ] || printf %s "$input" >/state/rights

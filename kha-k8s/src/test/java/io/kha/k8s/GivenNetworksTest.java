@@ -247,6 +247,15 @@ class GivenNetworksTest {
     }
 
     @Test
+    void duringARepair_verifySaysHowToFinishAStalledRollout() {
+        var cluster = built(ONE);
+        fleet.ask("DELETE", AGENT, "application/json", "");
+        var out = cluster.with(c -> c.outForRepair(cluster.workers().get(0).name()));
+        says(kha.verify(out).findings(), "delete the old pods on the other nodes");
+        assertFalse(kha.verify(cluster).findings().toString().contains("delete the old pods"));
+    }
+
+    @Test
     void valuesThatKhaGaveAreMissed_whenTheChartBecomesTheUsersOwn() {
         var cluster = with(Cni.cilium(PODS, "1.20.0")).with(c -> c.serviceProxy(ServiceProxy.none()));
         fleet = Built.fleet(cluster);

@@ -268,6 +268,30 @@ class RoutineChangesTest {
         says(kha.apply(plan), "the eviction is refused");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPlanWarnsOfADaemonSetThatStallsAtANodeThatIsDown(boolean chart) throws IOException {
+        var stalls = "can keep its old pods on all nodes";
+        var agent = """
+                {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent, namespace: default}, spec: {
+                  selector: {matchLabels: {app: agent}},
+                  template: {metadata: {labels: {app: agent}}, spec: {containers: [{name: agent, image: "agent:1"}]}}}}
+                """;
+        var edited = agent.replace("agent:1", "agent:2");
+        applied(addon(chart, agent));
+        assertFalse(kha.plan(addon(chart, edited)).problems().toString().contains(stalls));
+
+        fleet.crash(fleet.host("w1"));
+        fleet.advance(Duration.ofMinutes(6));
+        assertFalse(kha.plan(inRepair(chart, agent)).problems().toString().contains(stalls));
+        says(kha.plan(inRepair(chart, edited)).problems(), stalls);
+        if (!chart) {
+            var added = kha.plan(inRepair(false, agent + "---\n" + agent.replace("agent", "second")));
+            assertFalse(added.problems().toString().contains(stalls), "a new DaemonSet has no old pods");
+        }
+        says(kha.plan(addon(chart, edited), "w1").problems(), stalls);
+    }
+
     private Cluster inRepair(boolean chart, String objects) throws IOException {
         return addon(chart, objects).with(c -> c.outForRepair("w1"));
     }

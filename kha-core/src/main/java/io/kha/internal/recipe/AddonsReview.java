@@ -12,12 +12,15 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.workloads.RepairExcuse;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +82,32 @@ final class AddonsReview {
                         "if so, leave the add-on as it was until the host is back; then "
                                 + Remedy.END_REPAIR.in(cluster, Lists.few(names)))));
         return warnings;
+    }
+
+    /** Only a warning: the change may leave the pods' template as it is, and maxUnavailable may be above 1. */
+    static List<Problem> rollouts(Draft plan) {
+        var fleet = plan.fleet();
+        var away = Repairs.away(Where.nodes(fleet.cluster()), fleet);
+        var steps = plan.steps().stream().filter(step -> !away.isEmpty() && mayRollDaemonSet(step, plan));
+        var what = Repairs.absence(away, fleet.cluster()) + ". While a node is down, a DaemonSet that this step changes"
+                + " can keep its old pods on all nodes, although the apply succeeds";
+        return steps.map(step -> Problem.warning(step.id(), what, "afterwards " + RepairWaits.STALLED))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean mayRollDaemonSet(PlannedStep step, Draft plan) {
+        // kha's own open steps list the most that they could need, and an adoption only annotates.
+        var harmless = (step.open() && StepId.of(step.id()).isPresent()) || StepId.ADOPT_KUBE_PROXY.is(step);
+        var ops = harmless ? List.<Op>of() : plan.ops().apply(step);
+        return StepId.RESTORE_RESTARTED.is(step)
+                || Known.orElse(() -> Releases.upgradesDaemonSet(step, plan.fleet()), false)
+                || Lists.only(Op.Api.class, ops).stream()
+                        .filter(op -> op.method().equals("PATCH") && op.path().contains("/daemonsets/"))
+                        .map(op -> new Read.Api(op.path().replaceFirst("\\?.*", "")))
+                        .anyMatch(read -> Known.asked(() -> ApiLists.object(PlannedFleet.advisory(plan.fleet()), read)
+                                        .isPresent())
+                                .orElse(true));
     }
 
     private static String hook(JsonNode pod, RepairExcuse excuse) {

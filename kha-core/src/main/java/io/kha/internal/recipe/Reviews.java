@@ -60,6 +60,7 @@ public final class Reviews {
             new Review(Topic.ADDONS, plan -> AddonsSpared.warnings(plan.fleet())),
             new Review(Topic.ADDONS, plan -> OlderCharts.warnings(plan.fleet())),
             new Review(Topic.ADDONS, AddonsReview::hooks),
+            new Review(Topic.ADDONS, AddonsReview::rollouts),
             new Review(Topic.ADDONS, ErrorCode.NETWORK_PROBLEM, NetworkProblems::of),
             new Review(Topic.ADDONS, plan -> ChartPorts.warnings(plan.fleet())),
             new Review(Topic.ADDONS, RefusedPods::warnings),

@@ -14,6 +14,10 @@ public final class RepairWaits {
     /** Ends a finding about a workload that lacks only such pods. */
     public static final String EXCUSE = "; the missing pods need a node that is out for repair";
 
+    /** The remedy for a DaemonSet whose maxUnavailable is used up by the pod of a node that is down. */
+    public static final String STALLED =
+            "bring the node back, or delete the old pods on the other nodes one at a time with `kubectl delete pod`";
+
     /** Marks such a node among the names of a wait. */
     public static final String NODE = "outForRepair=";
 

@@ -71,6 +71,14 @@ public final class Releases {
         return pods;
     }
 
+    /** Whether a step upgrades a release that has a DaemonSet, or the Installation from which Calico's operator makes one. */
+    public static boolean upgradesDaemonSet(PlannedStep step, Fleet fleet) {
+        return Charts.of(fleet.cluster()).stream()
+                .filter(chart -> step.id().equals(StepId.CHART.ofAddon(chart.name())) && isDue(chart, fleet))
+                .flatMap(chart -> objects(chart, fleet))
+                .anyMatch(object -> object.path("kind").asText().matches("DaemonSet|Installation"));
+    }
+
     /** Whether kha has made a revision of a chart's release. */
     public static boolean isInstalled(Chart chart, Fleet fleet) {
         return !Revision.of(chart, fleet).isEmpty();

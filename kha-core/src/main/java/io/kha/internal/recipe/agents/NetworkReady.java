@@ -17,6 +17,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -164,6 +165,9 @@ public final class NetworkReady extends NamedStep {
 
         @Override
         public List<Finding> findings(Fleet fleet) {
+            var stalled = fleet.cluster().outForRepair().isEmpty()
+                    ? ""
+                    : "if a rollout has stalled at a node that is out for repair, " + RepairWaits.STALLED + "; or ";
             return waits(fleet).stream()
                     .filter(wait -> !NetworkWorkloads.exists(wait, workloads(wait, fleet))
                             || !fleet.cluster().outForRepair().isEmpty()
@@ -172,7 +176,7 @@ public final class NetworkReady extends NamedStep {
                     .map(line -> error(
                             "",
                             "the pods' network does not serve: " + line,
-                            "apply the cluster; if that does not help, run `kubectl -n "
+                            stalled + "apply the cluster; if that does not help, run `kubectl -n "
                                     + line.replaceFirst("(?s)/.*", "") + " get pods,events`"))
                     .toList();
         }

@@ -23,4 +23,9 @@ public final class AddonScripts {
     public static HostScript of(HostScript script) {
         return script.using(ScriptText.of("addons"));
     }
+
+    /** The same for a script that waits for a rollout, which may have to pass nodes that are down. */
+    public static HostScript rolling(HostScript script) {
+        return of(script).using(ScriptText.of("rolled-around"));
+    }
 }

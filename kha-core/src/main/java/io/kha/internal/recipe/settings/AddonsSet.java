@@ -111,7 +111,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
                 .filter(group -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
                 .filter(group -> group != SettingGroup.KUBE_PROXY
                         || cluster.serviceProxy().isKubeProxy())
-                .<Op>map(group -> AddonScripts.of(script("set-" + group, seen, Patches.without(cluster))
+                .<Op>map(group -> AddonScripts.rolling(script("set-" + group, seen, Patches.without(cluster))
                                 .awaiting(Awaiting.API))
                         .with(List.of(String.valueOf(minutes)))
                         .detached(Duration.ofMinutes(minutes + 10), ApiLists.disturbedAnd(AddonScripts.CHANGED)))

@@ -46,7 +46,7 @@ public final class AddonsUpgraded extends FixedReadsStep implements MaintenanceS
                         List.of("printf", "%s", KubeadmDocuments.init(Patches.without(cluster), seen.host(), "")));
         return Decision.change(
                 "the control plane has been upgraded",
-                AddonScripts.of(script)
+                AddonScripts.rolling(script)
                         .detached(Duration.ofMinutes(2 * minutes + 10), ApiLists.disturbedAnd(AddonScripts.CHANGED)),
                 new Op.Remove(DUE.read().path()));
     }

@@ -5,6 +5,8 @@ import io.kha.Loss;
 import io.kha.internal.nodes.NetworkAgents;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
+import io.kha.internal.step.RepairWaits;
+import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -44,6 +46,25 @@ final class DaemonSets {
                 findings.warning(node.name(), name + " is restarting on this node", "verify again in a minute");
             } else {
                 findings.error(node.name(), "no " + name + " pod is ready on this node", remedy);
+            }
+        }
+    }
+
+    /** Finds those with more old pods than the nodes that are down can have. The status counts misscheduled pods apart. */
+    static void stalled(Seen api, ApiCheck.Findings findings) {
+        var nodes = Doc.list(api, NodesReady.NODES).stream();
+        var down = nodes.filter(node -> !node.is("Ready")).map(Doc::name).toList();
+        var all = Records.ifKnown(() -> down.isEmpty() ? List.<Doc>of() : Doc.list(api, "/apis/apps/v1/daemonsets"));
+        for (var set : all.orElse(List.of())) {
+            var status = new RolloutStatus("DaemonSet", set);
+            long old = set.number("status", "currentNumberScheduled") - status.updated();
+            long unreachable = Math.min(
+                    down.size() - set.number("status", "numberMisscheduled"),
+                    set.number("status", "numberUnavailable"));
+            if (status.replacesPods() && old > Math.max(0, unreachable)) {
+                var what = "the DaemonSet " + set.namespace() + "/" + set.name() + " still runs old pods, and its"
+                        + " rollout can stall while these nodes are not Ready: " + Lists.few(down);
+                findings.warning("", what, RepairWaits.STALLED);
             }
         }
     }

@@ -87,6 +87,7 @@ final class NodesHealthy extends ApiCheck {
                                 : "apply the cluster, which ends the host's repair");
             }
         }
+        DaemonSets.stalled(api, findings);
         var known = NodesReady.nodes(cluster).stream()
                 .flatMap(host -> Stream.of(host.name(), host.address()))
                 .collect(Collectors.toSet());

@@ -8,6 +8,7 @@ import io.kha.DualStack;
 import io.kha.Hosts;
 import io.kha.internal.nodes.HostPortRules;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.step.RepairWaits;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
@@ -107,8 +108,33 @@ class ChecksTest {
     }
 
     @Test
+    void nodesThatAreDownStallDaemonSets() {
+        assertEquals(
+                List.of("WARNING nodes/healthy: the DaemonSet logs/agent still runs old pods, and its rollout can"
+                        + " stall while these nodes are not Ready: w1: " + RepairWaits.STALLED),
+                stalled("Unknown", "RollingUpdate", 2, 0));
+        assertEquals(List.of(), stalled("Unknown", "RollingUpdate", 3, 0), "only the pod of w1 is old");
+        assertEquals(1, stalled("Unknown", "RollingUpdate", 3, 1).size(), "the pod of w1 is counted apart");
+        assertEquals(List.of(), stalled("Unknown", "OnDelete", 0, 0));
+        assertEquals(List.of(), stalled("True", "RollingUpdate", 0, 0));
+    }
+
+    private static List<String> stalled(String ready, String strategy, int updated, int misscheduled) {
+        var set = "{metadata: {name: agent, namespace: logs}, spec: {updateStrategy: {type: " + strategy
+                + "}}, status: {currentNumberScheduled: 4, numberUnavailable: 1, updatedNumberScheduled: " + updated
+                + ", numberMisscheduled: " + misscheduled + "}}";
+        var given = healthy()
+                .there(NodesReady.NODES, ApiDocs.list(ApiDocs.node("w1", ready, "", "v1.36.2")))
+                .there("/apis/apps/v1/daemonsets", ApiDocs.list(Yamls.read(set).toString()));
+        return found(new NodesHealthy(), given).stream()
+                .filter(line -> line.contains("DaemonSet"))
+                .toList();
+    }
+
+    @Test
     void nodesThatAreMissingNotReadyOldCordonedOrOthers() {
         var given = healthy()
+                .there("/apis/apps/v1/daemonsets", ApiDocs.list())
                 .there(
                         NodesReady.NODES,
                         ApiDocs.list(
