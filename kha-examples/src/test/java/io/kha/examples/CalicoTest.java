@@ -202,7 +202,7 @@ class CalicoTest extends OnTheLab {
             isBare(host);
             assertEquals("", script.ssh(host, """
                     { ip -o link; ip route show table all; iptables-save; iptables-legacy-save; nft list ruleset; ipset list -n;
-                      ls /var/lib /run; cat /proc/mounts; ps -eo comm; } 2>/dev/null | grep cali; true
+                      ls /var/lib /run; findmnt -rno TARGET; ps -eo comm; } 2>/dev/null | grep cali; true
                     """).strip(), host);
         }
     }

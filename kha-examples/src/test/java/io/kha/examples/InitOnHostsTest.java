@@ -7,11 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -97,7 +93,8 @@ class InitOnHostsTest {
         var survivor = lab.cluster().host("master-3").address();
         var confirmed = writeUntilTwoAreLost(survivor);
         script.strip("master-1", "master-2");
-        user.types("kha backup survivor.backup --survivor ip-" + survivor.replace('.', '-') + KEY);
+        user.types(
+                "rm -f survivor.backup; kha backup survivor.backup --survivor ip-" + survivor.replace('.', '-') + KEY);
         user.types("kha restore survivor.backup --confirm prod" + KEY);
         becomesHealthy();
         var kept = configMaps();
@@ -128,45 +125,22 @@ class InitOnHostsTest {
         for (var host : user.hosts()) {
             var left = script.ssh(
                     host,
-                    "pgrep -l 'kube|etcd|flanneld|coredns'; ip -o link | grep -E 'flannel|cni0';"
+                    "ps -eo comm | grep -E 'kube|etcd|flanneld|coredns'; ip -o link | grep -E 'flannel|cni0';"
                             + " find /etc/kubernetes /var/lib/etcd -type f 2>/dev/null; true");
             assertEquals("", left, host);
         }
     }
 
     private List<String> writeUntilTwoAreLost(String survivor) {
-        var confirmed = new CopyOnWriteArrayList<String>();
-        var over = new AtomicBoolean();
-        var writer = CompletableFuture.runAsync(() -> {
-            while (!over.get()) {
-                var name = "write-" + System.nanoTime();
-                var write = List.of(
+        return WipedMasters.underWrites(script, name -> Command.run(List.of(
                         home + "/bin/kubectl",
                         "--kubeconfig=" + home + "/admin.conf",
                         "--server=https://" + survivor + ":6443",
                         "--request-timeout=5s",
                         "create",
                         "configmap",
-                        name);
-                if (Command.run(write).ok()) {
-                    confirmed.add(name);
-                }
-            }
-        });
-        try {
-            for (var master : List.of("master-1", "master-2")) {
-                int wanted = confirmed.size() + 10;
-                for (int seconds = 0; confirmed.size() < wanted; seconds++) {
-                    assertTrue(seconds < 120, "writes have stopped before the loss of " + master);
-                    OnTheLab.pause(Duration.ofSeconds(1));
-                }
-                script.wipe(master);
-            }
-        } finally {
-            over.set(true);
-            writer.join();
-        }
-        return confirmed;
+                        name))
+                .ok());
     }
 
     private void define(String key, String value) throws IOException {
@@ -186,9 +160,13 @@ class InitOnHostsTest {
 
     private void etcdIs(String minor) {
         for (var master : lab.cluster().masters()) {
-            var metrics = script.ssh(master.name(), "curl -s http://127.0.0.1:2381/metrics | grep _version");
-            assertTrue(metrics.contains("server_version=\"" + minor + "."), metrics);
-            assertTrue(metrics.contains("cluster_version=\"" + minor + "\"} 1"), metrics);
+            // Not from the metrics: they lack the cluster's version on a member that has got it by a raft snapshot.
+            var versions = script.ssh(
+                    master.name(),
+                    "cd /etc/kubernetes/pki/etcd && curl -sS --cacert ca.crt --cert server.crt --key server.key"
+                            + " https://127.0.0.1:2379/version");
+            assertTrue(versions.contains("\"etcdserver\":\"" + minor + "."), versions);
+            assertTrue(versions.contains("\"etcdcluster\":\"" + minor + "."), versions);
         }
     }
 }

@@ -14,9 +14,6 @@ import io.kha.KhaException;
 import io.kha.Progress;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -67,30 +64,9 @@ class LastMemberTest extends OnTheLab {
         var server = "--server=https://" + cluster.host(SURVIVOR).address() + ":"
                 + cluster.kubeadm().bindPort();
         persistently("get", "nodes"); // fetches the kubeconfig, on this thread
-        var confirmed = new CopyOnWriteArrayList<String>();
-        var over = new AtomicBoolean();
-        var writer = CompletableFuture.runAsync(() -> {
-            for (int i = 0; !over.get(); i++) {
-                if (kubectl(server, "--request-timeout=5s", "create", "configmap", "write-" + i)
-                        .ok()) {
-                    confirmed.add("write-" + i);
-                }
-            }
-        });
-        try {
-            for (var master : List.of("master-1", "master-2")) {
-                int wanted = confirmed.size() + 5;
-                eventually(
-                        "writes go on",
-                        Duration.ofMinutes(2),
-                        () -> confirmed.size() >= wanted ? "" : confirmed.toString());
-                script.wipe(master);
-            }
-        } finally {
-            over.set(true);
-            writer.join();
-        }
-        return confirmed;
+        return WipedMasters.underWrites(
+                script, name -> kubectl(server, "--request-timeout=5s", "create", "configmap", name)
+                        .ok());
     }
 
     @Test
