@@ -79,7 +79,7 @@ class RestartedServerTest {
         assumeTrue(programs.isPresent(), "no kube-apiserver of 1.34 or later and etcd in the lab's cache");
         try (var server = new ApiServer(programs.get(), folder)) {
             server.endEtcd();
-            Thread.sleep(2000); // for a second, the apiserver repeats what it last knew of etcd
+            awaitFailedProbe(server);
             var hosts = List.<Connection>of(new LoopbackHost().route("192.168.60.80:8443", server.port));
             var e = assertTimeout(
                     Duration.ofSeconds(30),
@@ -88,6 +88,22 @@ class RestartedServerTest {
             assertTrue(String.valueOf(e.getMessage()).contains("gets no answers from etcd"), e.getMessage());
             server.endApiserver();
         }
+    }
+
+    /** The apiserver limits its probes of etcd, and repeats its last result until one has failed. */
+    private static void awaitFailedProbe(ApiServer server) throws Exception {
+        var client = Config.fromConfig(new StringReader(server.kubeconfig().revealText()));
+        client.setHttpClient(client.getHttpClient()
+                .newBuilder()
+                .socketFactory(new Loopback(server.port))
+                .build());
+        try (var reach = new Direct(client, Deadlines.DEFAULT)) {
+            while (!reach.ask(Request.get("/healthz")).body().contains("[-]etcd ")) {
+                Thread.sleep(100);
+            }
+        }
+        client.getHttpClient().dispatcher().executorService().shutdown();
+        client.getHttpClient().connectionPool().evictAll();
     }
 
     @Test
