@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kha.Secret;
 import io.kha.k8s.internal.client.Deadlines;
 import io.kha.k8s.internal.client.Direct;
 import io.kha.k8s.internal.client.Request;
@@ -23,6 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that ends a connection between two requests, as one that is restarted does, and one whose certificate has ended. */
@@ -33,6 +35,19 @@ class RestartedServerTest {
     private static Connection connect(TlsServer server, LoopbackHost host) throws InterruptedException {
         host.route("192.168.60.80:8443", server.port());
         return new KubernetesApi().connect(Examples.ha(), server.kubeconfig(), List.of(host));
+    }
+
+    private static void byOwnClient(Secret kubeconfig, int port, ThrowingConsumer<Direct> work) throws Throwable {
+        var client = Config.fromConfig(new StringReader(kubeconfig.revealText()));
+        client.setHttpClient(client.getHttpClient()
+                .newBuilder()
+                .socketFactory(new Loopback(port))
+                .build());
+        try (var reach = new Direct(client, Deadlines.DEFAULT)) {
+            work.accept(reach);
+        }
+        client.getHttpClient().dispatcher().executorService().shutdown();
+        client.getHttpClient().connectionPool().evictAll();
     }
 
     @Test
@@ -54,27 +69,20 @@ class RestartedServerTest {
     }
 
     @Test
-    void aReadByACallersClientTakesAnotherConnection() throws Exception {
+    void aReadByACallersClientTakesAnotherConnection() throws Throwable {
         try (var server = new TlsServer()) {
             server.leaves = true;
-            var client = Config.fromConfig(new StringReader(server.kubeconfig().revealText()));
-            client.setHttpClient(client.getHttpClient()
-                    .newBuilder()
-                    .socketFactory(new Loopback(server.port()))
-                    .build());
-            try (var reach = new Direct(client, Deadlines.DEFAULT)) {
+            byOwnClient(server.kubeconfig(), server.port(), reach -> {
                 for (int i = 0; i < 3; i++) {
                     assertEquals(200, reach.ask(Request.get("/version")).status());
                 }
-            }
-            client.getHttpClient().dispatcher().executorService().shutdown();
-            client.getHttpClient().connectionPool().evictAll();
+            });
         }
     }
 
     @Test
     @Timeout(120)
-    void aRealApiserverWithoutEtcdIsGivenUpWithinHalfAMinute(@TempDir Path folder) throws Exception {
+    void aRealApiserverWithoutEtcdIsGivenUpWithinHalfAMinute(@TempDir Path folder) throws Throwable {
         var programs = LabPrograms.find();
         assumeTrue(programs.isPresent(), "no kube-apiserver of 1.34 or later and etcd in the lab's cache");
         try (var server = new ApiServer(programs.get(), folder)) {
@@ -91,19 +99,12 @@ class RestartedServerTest {
     }
 
     /** The apiserver limits its probes of etcd, and repeats its last result until one has failed. */
-    private static void awaitFailedProbe(ApiServer server) throws Exception {
-        var client = Config.fromConfig(new StringReader(server.kubeconfig().revealText()));
-        client.setHttpClient(client.getHttpClient()
-                .newBuilder()
-                .socketFactory(new Loopback(server.port))
-                .build());
-        try (var reach = new Direct(client, Deadlines.DEFAULT)) {
+    private static void awaitFailedProbe(ApiServer server) throws Throwable {
+        byOwnClient(server.kubeconfig(), server.port, reach -> {
             while (!reach.ask(Request.get("/healthz")).body().contains("[-]etcd ")) {
                 Thread.sleep(100);
             }
-        }
-        client.getHttpClient().dispatcher().executorService().shutdown();
-        client.getHttpClient().connectionPool().evictAll();
+        });
     }
 
     @Test
