@@ -130,6 +130,9 @@ class FileLimitsTest {
             expect("MiB together", top, folder -> SignedFolder.read(folder)
                     .troubles()
                     .toString());
+            var within = Files.createDirectory(top.resolve("within"));
+            Files.move(copies(3, ".crt", " ".repeat(1_000_000) + "-----BEGIN "), within.resolve("etcd"));
+            expect("[]", within, folder -> SignedFolder.read(folder).troubles().toString());
         }
 
         private void inventory(String words, String hosts, String variables) throws IOException {
@@ -158,9 +161,8 @@ class FileLimitsTest {
             var before = processorTime();
             var said = reader.apply(path);
             var took = processorTime().minus(before);
-            System.out.println(took.toMillis() + " ms: " + words);
             assertTrue(said.contains(words), said);
-            assertTrue(took.compareTo(LONGEST) < 0, words);
+            assertTrue(took.compareTo(LONGEST) < 0, took.toMillis() + " ms for " + words);
         }
 
         private static Duration processorTime() {

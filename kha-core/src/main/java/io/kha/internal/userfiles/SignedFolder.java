@@ -25,7 +25,7 @@ public record SignedFolder(Path path, Map<String, String> certificates, List<Str
 
     /** Reads all certificates. Keys and other text in the files are left out, because plans show the rest. */
     public static SignedFolder read(Path folder) {
-        var certificates = new TreeMap<String, String>();
+        var contents = new TreeMap<String, byte[]>();
         var troubles = new TreeSet<String>();
         long bytes = 0;
         for (var authority : AUTHORITIES) {
@@ -43,10 +43,7 @@ public record SignedFolder(Path path, Map<String, String> certificates, List<Str
                                 List.of("the certificates are larger than " + (LIMIT >> 20) + " MiB together: "
                                         + folder));
                     }
-                    var text = PemText.of(GivenText.of(DerText.pem(file.bytes())));
-                    certificates.put(
-                            authority + "/" + path.getFileName(),
-                            CertificateText.in(text).replaceAll("\\R", "\n"));
+                    contents.put(authority + "/" + path.getFileName(), file.bytes());
                     troubles.add(file.trouble());
                 }
             } catch (IOException | DirectoryIteratorException e) {
@@ -54,6 +51,12 @@ public record SignedFolder(Path path, Map<String, String> certificates, List<Str
             }
         }
         troubles.remove("");
+        // Parsed only now, so that a folder past the limit is refused at once.
+        var certificates = new TreeMap<String, String>();
+        contents.forEach((name, content) -> {
+            var text = PemText.of(GivenText.of(DerText.pem(content)));
+            certificates.put(name, CertificateText.in(text).replaceAll("\\R", "\n"));
+        });
         return new SignedFolder(folder, Collections.unmodifiableMap(certificates), List.copyOf(troubles));
     }
 }

@@ -4,8 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CoderResult;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /** Text files as editors and shells save them: UTF-8 or UTF-16, with or without a byte-order mark. */
@@ -47,7 +49,17 @@ public final class GivenText {
 
     /** The text of a file's bytes, without a byte-order mark. */
     public static String of(byte[] bytes) {
-        return unmarked(new String(bytes, charset(bytes)));
+        // In pieces, because new String needs four times a file's size if one character is outside Latin-1.
+        var decoder = charset(bytes).newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+        var in = ByteBuffer.wrap(bytes);
+        var out = CharBuffer.allocate(Math.min(bytes.length + 1, 8192));
+        var text = new StringJoiner("");
+        for (var end = CoderResult.OVERFLOW; end.isOverflow(); out.clear()) {
+            end = decoder.decode(in, out, true);
+            var piece = out.flip().toString();
+            text.add(text.length() == 0 ? unmarked(piece) : piece);
+        }
+        return text.toString();
     }
 
     /** Removes a leading byte-order mark. */
