@@ -59,9 +59,13 @@ class FloodTest extends WithSshd {
         var samples = new AtomicInteger();
         var sampler = new Thread(() -> {
             try {
+                long pause = 20;
                 while (true) {
-                    Thread.sleep(20);
+                    Thread.sleep(pause);
+                    long begun = System.nanoTime();
                     System.gc();
+                    // A collection stops the work, which has to get most of the time.
+                    pause = Math.max(20, 3 * (System.nanoTime() - begun) / 1_000_000);
                     most.accumulateAndGet((int) ((used() - before) >> 10), Math::max);
                     samples.incrementAndGet();
                 }

@@ -24,8 +24,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** keepalived's and nginx's files, judged by keepalived, nginx and bash. */
+@Isolated // the health check gives this JVM one second to answer
 class EndpointTextsTest {
     private final Cluster cluster = Samples.cluster("1.36.2");
     private final Cluster six = Cluster.of("six", c -> c.kubernetes("1.36.2")

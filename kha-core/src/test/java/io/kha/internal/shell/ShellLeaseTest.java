@@ -47,6 +47,12 @@ class ShellLeaseTest {
         return new ShellConnection(Shells.host(shell), Elevation.NONE, folder + "/state");
     }
 
+    private void awaitFile(String name) throws InterruptedException {
+        while (!Files.exists(folder.resolve(name))) {
+            Thread.sleep(20);
+        }
+    }
+
     private static Op exec(String... argv) {
         return new Op.Exec(List.of(argv), null, null, Duration.ofSeconds(20), Map.of());
     }
@@ -105,7 +111,9 @@ class ShellLeaseTest {
         var first = connect(List.of());
         first.lease("alice", false);
         first.close();
-        Thread.sleep(500);
+        // Sooner than a missing heartbeat would free it.
+        var freed = new ProcessBuilder("flock", "-w", "10", folder + "/state/lease", "true");
+        assertEquals(0, freed.start().waitFor());
         try (var second = connect(List.of());
                 var lease = second.lease("bob", false)) {
             assertEquals(2, lease.epoch());
@@ -121,6 +129,7 @@ class ShellLeaseTest {
                 var second = connect(List.of())) {
             asleep.in().write(script.bytes());
             asleep.in().flush();
+            awaitFile("state/epoch");
             Thread.sleep(2_000);
             var e = assertThrows(TransportException.class, () -> second.lease("bob", false));
             assertTrue(e.getMessage().contains("asleep"), e.getMessage());
@@ -143,6 +152,7 @@ class ShellLeaseTest {
         try (var asleep = host.start(Elevation.NONE.start(script.bytes().length).commandLine())) {
             asleep.in().write(script.bytes());
             asleep.in().flush();
+            awaitFile("state/epoch");
             Thread.sleep(2_000);
             var server = ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
                     .orElseThrow();
@@ -177,10 +187,10 @@ class ShellLeaseTest {
     void an_operation_keeps_a_take_over_waiting() throws Exception {
         var gone = connect(List.of());
         Lease lease = gone.lease("alice", false);
-        var op = new FutureTask<>(
-                () -> one(gone, lease.epoch(), exec("sh", "-c", "sleep 3; touch " + folder + "/done")));
+        var work = exec("sh", "-c", "cd " + folder + "; touch begun; sleep 3; touch done");
+        var op = new FutureTask<>(() -> one(gone, lease.epoch(), work));
         new Thread(op).start();
-        Thread.sleep(700);
+        awaitFile("begun");
         lease.close();
         try (var second = connect(List.of());
                 var theirs = second.lease("bob", false)) {
