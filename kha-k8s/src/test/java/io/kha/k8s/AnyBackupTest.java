@@ -327,6 +327,9 @@ class AnyBackupTest {
         restores(kha.restore(cluster, backup), "");
         isAsDefined(false);
         says(get("/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy"), "v1.33.5");
+        var out = cluster.with(c -> c.outForRepair("w1"));
+        kha.apply(kha.plan(out)).orThrow();
+        says(kha.restore(out, backup).problems(), "kube-proxy can stay at the backup's " + OLD);
     }
 
     @ParameterizedTest

@@ -88,18 +88,21 @@ final class AddonsReview {
     static List<Problem> rollouts(Draft plan) {
         var fleet = plan.fleet();
         var away = Repairs.away(Where.nodes(fleet.cluster()), fleet);
-        var steps = plan.steps().stream().filter(step -> !away.isEmpty() && mayRollDaemonSet(step, plan));
+        if (away.isEmpty()) {
+            return List.of();
+        }
         var what = Repairs.absence(away, fleet.cluster()) + ". While a node is down, a DaemonSet that this step changes"
                 + " can keep its old pods on all nodes, although the apply succeeds";
-        return steps.map(step -> Problem.warning(step.id(), what, "afterwards " + RepairWaits.STALLED))
+        return plan.steps().stream()
+                .filter(step -> mayRollDaemonSet(step, plan))
+                .map(step -> Problem.warning(step.id(), what, "afterwards " + RepairWaits.STALLED))
                 .distinct()
                 .toList();
     }
 
     private static boolean mayRollDaemonSet(PlannedStep step, Draft plan) {
-        // kha's own open steps list the most that they could need, and an adoption only annotates.
-        var harmless = (step.open() && StepId.of(step.id()).isPresent()) || StepId.ADOPT_KUBE_PROXY.is(step);
-        var ops = harmless ? List.<Op>of() : plan.ops().apply(step);
+        // An adoption only annotates.
+        var ops = StepId.ADOPT_KUBE_PROXY.is(step) ? List.<Op>of() : Effects.likelyOps(step, plan);
         return StepId.RESTORE_RESTARTED.is(step)
                 || Known.orElse(() -> Releases.upgradesDaemonSet(step, plan.fleet()), false)
                 || Lists.only(Op.Api.class, ops).stream()

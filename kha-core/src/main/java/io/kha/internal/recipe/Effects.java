@@ -81,16 +81,20 @@ final class Effects {
         return effects.highlights();
     }
 
+    /** Most plans show the most that kha's own add-ons could need, which is seldom needed. */
+    static List<Op> likelyOps(PlannedStep step, Draft plan) {
+        var bound = step.open()
+                && step.host().equals(Fleet.API.name())
+                && StepId.of(step.id()).isPresent();
+        return bound ? List.of() : plan.ops().apply(step);
+    }
+
     /** The steps of add-ons have no placement of their own. */
     private void add(@Nullable Placement placement, List<PlannedStep> steps) {
         var found = new LinkedHashMap<Act, Set<String>>();
         for (var step : steps) {
             var host = hosts.named(step.host());
-            // Most plans show the most that kha's own add-ons could need, which is seldom needed.
-            var bound = step.open()
-                    && host.equals(Fleet.API)
-                    && StepId.of(step.id()).isPresent();
-            var ops = bound ? List.<Op>of() : plan.ops().apply(step);
+            var ops = likelyOps(step, plan);
             var undecided = step.open()
                     && StepId.behind(step.id())
                             .filter(id -> id == StepId.MANIFESTS || id == StepId.MANIFESTS_OBJECTS)

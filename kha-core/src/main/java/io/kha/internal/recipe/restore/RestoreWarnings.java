@@ -4,10 +4,13 @@ import io.kha.Cluster;
 import io.kha.Problem;
 import io.kha.internal.recipe.backup.SavedEtcd;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.FullEtcd;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.AllAddons;
+import io.kha.internal.step.RepairWaits;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.time.Instant;
@@ -107,6 +110,25 @@ public final class RestoreWarnings {
             }
         }
         return all;
+    }
+
+    /** A restore gives the backup's kube-proxy the definition's patch release, and does not wait for that rollout. */
+    static List<Problem> ofKubeProxy(Restore restore, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var away = Repairs.away(Where.nodes(cluster), fleet);
+        if (away.isEmpty()
+                || cluster.binaries().isPresent()
+                || !cluster.serviceProxy().isKubeProxy()) {
+            return List.of();
+        }
+        return restore.backup().map(backup -> backup.contents().settings().get("kubernetes")).stream()
+                .filter(saved -> !saved.equals(cluster.kubernetes().toString()))
+                .map(saved -> Problem.warning(
+                        "restore",
+                        Repairs.absence(away, cluster) + ". While a node is down, kube-proxy can stay at the backup's "
+                                + saved + " on all nodes",
+                        "afterwards " + RepairWaits.STALLED))
+                .toList();
     }
 
     private static void ofEtcd(Restore.Unpacked backup, Cluster cluster, BiConsumer<String, String> warn) {

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -31,7 +32,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Refuses a backup that does not fit, and gives masters the backup's keys before another step would make new ones. */
-record RestoredKeys(Restore restore) implements Step {
+record RestoredKeys(Restore restore) implements Step, Reviewer {
     static final String FOLDER = "/etc/kubernetes/";
 
     @Override
@@ -44,6 +45,11 @@ record RestoredKeys(Restore restore) implements Step {
         return restore.backup().isPresent()
                 ? "the master has the backup's keys"
                 : "the master has the keys of the former Secrets";
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.ADDONS, plan -> RestoreWarnings.ofKubeProxy(restore, plan.fleet()));
     }
 
     /** Whether a backup's file may be written. A backup can come from anywhere, so it writes no static pod and nothing outside the cluster's folders. */
