@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.adoption.AddonEdits;
@@ -7,6 +8,7 @@ import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -111,11 +113,15 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
                 .filter(group -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
                 .filter(group -> group != SettingGroup.KUBE_PROXY
                         || cluster.serviceProxy().isKubeProxy())
-                .<Op>map(group -> AddonScripts.rolling(script("set-" + group, seen, Patches.without(cluster))
-                                .awaiting(Awaiting.API))
+                .<Op>map(group -> setting(group, seen, cluster)
                         .with(List.of(String.valueOf(minutes)))
                         .detached(Duration.ofMinutes(minutes + 10), ApiLists.disturbedAnd(AddonScripts.CHANGED)))
                 .toList();
+    }
+
+    private static HostScript setting(SettingGroup group, Seen seen, Cluster cluster) {
+        var script = script("set-" + group, seen, Patches.without(cluster)).awaiting(Awaiting.API);
+        return group == SettingGroup.KUBE_PROXY ? AddonScripts.rolling(script) : AddonScripts.of(script);
     }
 
     @Override
