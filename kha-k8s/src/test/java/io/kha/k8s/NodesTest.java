@@ -111,6 +111,12 @@ class NodesTest {
     }
 
     @Test
+    void aKubeletOfANewerMinorVersionMayHaveMissedARollback() {
+        var findings = kha.verify(cluster.with(c -> c.kubernetes("1.34.3"))).findings().toString();
+        assertTrue(findings.contains("rolled back without this node, reset the host with resetHosts"), findings);
+    }
+
+    @Test
     void anUpgradeStopsAtADeadWebhookHoweverOftenItIsRun() {
         deploy("web", 2, "");
         webhook("Fail");

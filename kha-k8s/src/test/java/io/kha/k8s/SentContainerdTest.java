@@ -219,6 +219,16 @@ class SentContainerdTest extends WithSnapshots {
     }
 
     @Test
+    void aPlanSaysThatContainerdIsNotDowngraded() {
+        start(SimulatedFleet.of(hosts));
+        cluster = sixLines("1.34.3", 1);
+        apply(kha.plan(with("2.3.4")));
+        var plan = kha.plan(with("2.1.4"));
+        assertTrue(plan.isUpToDate());
+        says("containerd 2.3.4 stays, because kha does not downgrade it", plan.problems());
+    }
+
+    @Test
     void aClusterFromBinariesGetsANewerVersionNodeByNode() {
         startOnThreeKindsOfHosts();
         cluster = sixLines("1.36.2", 1).with(c -> c.binaries(Binaries.units()));

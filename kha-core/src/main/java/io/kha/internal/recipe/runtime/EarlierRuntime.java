@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A node keeps the containerd and runc that an earlier kha chose, so that a new kha alone drains no node. */
+/** The containerd and runc that nodes keep: an earlier kha's choice, so that a new kha alone drains no node, and any newer version. */
 final class EarlierRuntime {
     private EarlierRuntime() {}
 
@@ -25,27 +25,42 @@ final class EarlierRuntime {
                 : Optional.empty();
     }
 
+    /** The version that a host keeps although the definition names an older one. */
+    private static Optional<Version> newer(RuntimeProject project, Seen seen, Cluster cluster) {
+        return cluster.downloads()
+                .filter(downloads -> downloads.versions().containsKey(project.toString()))
+                .flatMap(any -> SentPrograms.of(seen).version(project, seen))
+                .filter(has -> has.compareTo(project.wanted(cluster)) > 0);
+    }
+
     static List<Problem> warnings(Fleet fleet) {
         var cluster = fleet.cluster();
         var warnings = new ArrayList<Problem>();
         for (var project : RuntimeProject.values()) {
             var hosts = new TreeMap<Version, List<String>>();
             for (var host : fleet.answering(ContainerdNeed.hosts(cluster))) {
-                Known.orEmpty(() -> kept(project, fleet.seen(host), cluster))
+                Known.orEmpty(() -> kept(project, fleet.seen(host), cluster).or(() -> newer(project, fleet.seen(host), cluster)))
                         .ifPresent(has -> hosts.computeIfAbsent(has, any -> new ArrayList<>())
                                 .add(host.name()));
             }
-            hosts.forEach((has, names) -> warnings.add(Problem.warning(
-                    String.join(", ", names),
-                    project + " " + has + " from an earlier kha stays, although kha now chooses "
-                            + project.wanted(cluster),
-                    "set "
-                            + Remedy.DOWNLOAD_VERSION.in(
-                                    cluster,
-                                    project.toString(),
-                                    project.wanted(cluster).toString())
-                            + ", which drains one node after the other; or set " + has + " to keep it")));
+            hosts.forEach((has, names) -> warnings.add(warning(String.join(", ", names), project, has, cluster)));
         }
         return warnings;
+    }
+
+    private static Problem warning(String hosts, RuntimeProject project, Version has, Cluster cluster) {
+        var wanted = project.wanted(cluster);
+        if (has.compareTo(wanted) > 0) {
+            return Problem.warning(
+                    hosts,
+                    project + " " + has + " stays, because kha does not downgrade it to the definition's " + wanted,
+                    "set " + Remedy.DOWNLOAD_VERSION.in(cluster, project.toString(), has.toString())
+                            + " or a later version. To get " + wanted + ", replace the nodes with new hosts");
+        }
+        return Problem.warning(
+                hosts,
+                project + " " + has + " from an earlier kha stays, although kha now chooses " + wanted,
+                "set " + Remedy.DOWNLOAD_VERSION.in(cluster, project.toString(), wanted.toString())
+                        + ", which drains one node after the other; or set " + has + " to keep it");
     }
 }

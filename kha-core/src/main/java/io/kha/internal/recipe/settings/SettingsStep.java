@@ -142,7 +142,8 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                     "apply the " + (lost ? "repair" : "settings") + " and the version one after the other"
                             + VersionSkew.running(now)
                                     .map(running -> ", first with " + Remedy.SET_VERSION.in(fleet, running))
-                                    .orElse(""));
+                                    .orElse("")
+                            + (lost ? "" : ", or first with the former settings"));
         }
         // A kubelet's flags are in none of the ConfigMaps that the masters share.
         if (!ControlPlane.allAnswer(fleet) && !due.equals(List.of(SettingGroup.KUBELET_FLAGS))) {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 public final class NodesReady extends AwaitReady implements NamedStep.Restoring {
     public static final String NODES = "/api/v1/nodes";
 
-    /** The remedy. */
+    /** The usual remedy for a kubelet of another version. */
     static final String KEEP =
             "apply a plan if the node has missed an upgrade or one was interrupted; otherwise define the version that the nodes have. A kubelet that was replaced by hand needs a restart";
 
@@ -96,7 +96,17 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
         var version = node.text("status", "nodeInfo", "kubeletVersion");
         return version.isEmpty() || KubeletSkew.isAsDefined(version, host, cluster)
                 ? Optional.empty()
-                : Optional.of(Decision.refused(host.name(), otherVersion(version, cluster), KEEP));
+                : Optional.of(Decision.refused(host.name(), otherVersion(version, cluster), remedy(version, cluster)));
+    }
+
+    /** No apply takes a kubelet back by a minor version. */
+    static String remedy(String version, Cluster cluster) {
+        return KubeletSkew.version(version)
+                .filter(has -> has.minor() > cluster.kubernetes().minor())
+                .map(has -> "if the cluster was upgraded, define " + Remedy.SET_VERSION.in(cluster, has)
+                        + ". If it was rolled back without this node, reset the host with "
+                        + Remedy.RESET_HOSTS.in(cluster) + " and apply")
+                .orElse(KEEP);
     }
 
     private static Optional<Decision> otherName(Host host, Map<String, Doc> byAddress, Fleet fleet) {
