@@ -29,6 +29,7 @@ final class EarlierRuntime {
     private static Optional<Version> newer(RuntimeProject project, Seen seen, Cluster cluster) {
         return cluster.downloads()
                 .filter(downloads -> downloads.versions().containsKey(project.toString()))
+                .filter(any -> ContainerdNeed.isFromKha(seen, cluster))
                 .flatMap(any -> SentPrograms.of(seen).version(project, seen))
                 .filter(has -> has.compareTo(project.wanted(cluster)) > 0);
     }
