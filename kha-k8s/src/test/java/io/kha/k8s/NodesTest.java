@@ -112,7 +112,8 @@ class NodesTest {
 
     @Test
     void aKubeletOfANewerMinorVersionMayHaveMissedARollback() {
-        var findings = kha.verify(cluster.with(c -> c.kubernetes("1.34.3"))).findings().toString();
+        var findings =
+                kha.verify(cluster.with(c -> c.kubernetes("1.34.3"))).findings().toString();
         assertTrue(findings.contains("rolled back without this node, reset the host with resetHosts"), findings);
     }
 

@@ -40,7 +40,8 @@ final class EarlierRuntime {
         for (var project : RuntimeProject.values()) {
             var hosts = new TreeMap<Version, List<String>>();
             for (var host : fleet.answering(ContainerdNeed.hosts(cluster))) {
-                Known.orEmpty(() -> kept(project, fleet.seen(host), cluster).or(() -> newer(project, fleet.seen(host), cluster)))
+                Known.orEmpty(() -> kept(project, fleet.seen(host), cluster)
+                                .or(() -> newer(project, fleet.seen(host), cluster)))
                         .ifPresent(has -> hosts.computeIfAbsent(has, any -> new ArrayList<>())
                                 .add(host.name()));
             }

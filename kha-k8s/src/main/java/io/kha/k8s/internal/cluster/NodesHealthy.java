@@ -76,7 +76,11 @@ final class NodesHealthy extends ApiCheck {
             }
             var version = node.text("status", "nodeInfo", "kubeletVersion");
             if (!KubeletSkew.isAsDefined(version, host, cluster)) {
-                findings.error(Sign.DIFFERS, host.name(), NodesReady.otherVersion(version, cluster), NodesReady.remedy(version, cluster));
+                findings.error(
+                        Sign.DIFFERS,
+                        host.name(),
+                        NodesReady.otherVersion(version, cluster),
+                        NodesReady.remedy(version, cluster));
             }
             if (node.text("spec", "unschedulable").equals("true")) {
                 findings.warning(
