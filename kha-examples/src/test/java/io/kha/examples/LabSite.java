@@ -112,7 +112,9 @@ final class LabSite {
     void usedSiteAndRegistry() throws IOException {
         usedRegistry();
         var asked = Files.readString(Path.of(lab.get("LAB_STATE"), "site.log"));
-        for (var file : List.of("/kubelet", "/SHA256SUMS", ".tar.gz.sha256sum", "/runc.sha256sum")) {
+        // With a digest in the definition, kha needs no checksum file.
+        var containerd = builds().contains("/containerd-static-") ? "/containerd-static-" : ".tar.gz.sha256sum";
+        for (var file : List.of("/kubelet", "/SHA256SUMS", containerd, "/runc.sha256sum")) {
             assertTrue(asked.contains(file), () -> file + " is not in " + asked);
         }
     }
