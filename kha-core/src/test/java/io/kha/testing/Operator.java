@@ -186,6 +186,9 @@ final class Operator {
         } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {
             var version = word(found.get(), "define (\\S+)");
             return cluster.with(c -> c.kubernetes(version));
+        } else if ((found = saying(problems, "finish the join first")).isPresent()) {
+            var version = word(found.get(), "Kubernetes ([^,]+),");
+            return cluster.with(c -> c.kubernetes(version));
         } else if (saying(problems, "kha.undoRestore").isPresent()) {
             return inTurn(cluster, "undoRestore", true, kha -> kha.undoRestore(cluster));
         } else if ((found = saying(problems, "kha.backup\\(cluster, backup, ")).isPresent()) {

@@ -52,6 +52,11 @@ class WalkTest {
     }
 
     @Test
+    void theSameWithAnUpgradeAfterAnInterruptedJoin() {
+        assertEquals("", walk(101, ""));
+    }
+
+    @Test
     void theSameInACloud() {
         assertEquals("", walk(InACloud.FIRST_SEED, ""));
     }

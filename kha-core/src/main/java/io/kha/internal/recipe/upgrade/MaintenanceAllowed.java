@@ -118,6 +118,17 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
 
     private static Decision staysBehind(String name, Fleet fleet, String work) {
         var cluster = fleet.cluster();
+        if (cluster.masters().stream().anyMatch(master -> master.name().equals(name))) {
+            var before = Apiservers.existing(fleet).stream()
+                    .flatMap(master -> Pending.runningVersion(fleet.seen(master), cluster).stream())
+                    .findFirst()
+                    .map(version -> "Kubernetes " + version)
+                    .orElse("the previous encryption keys");
+            return Decision.refused(
+                    name,
+                    work + " needs all masters, and this master has not finished joining",
+                    "finish the join first by applying the definition with " + before + ", then make the change again");
+        }
         var remedy = cluster.leaving().stream().anyMatch(host -> host.name().equals(name))
                 ? "a master that answers cannot leave during " + work
                         + ": keep it among the masters until that is finished, or switch it off for good. If it has not begun, you can also let the master leave first, in an apply that changes nothing else"
