@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 public record Access(Secret kubeconfig) implements JsonDocument {
     /**
-     * Writes the kubeconfig to a file that only its owner can read, and makes the file's folder if need be. A kubeconfig that is there, such as
+     * Writes the kubeconfig to a file that only its owner can read, and makes the file's directory if need be. A kubeconfig that is there, such as
      * {@code ~/.kube/config}, keeps its other clusters and its current context; its comments are lost, as with kubectl. This
      * cluster's entries keep the fields that kha does not set, such as {@code proxy-url}. Warnings go to the log.
      *

@@ -57,7 +57,7 @@ public final class Addons {
     }
 
     /**
-     * Sets the Helm program, version 3.13 or later, which kha sends to the masters. Charts need it unless the definition
+     * Sets the Helm binary, version 3.13 or later, which kha sends to the masters. Charts need it unless the definition
      * {@linkplain Downloads downloads}.
      *
      * @param program a file on this machine, built for the masters; {@code {arch}} in its path stands for {@code amd64}, {@code arm64} and so on
@@ -67,7 +67,7 @@ public final class Addons {
     }
 
     /**
-     * Names dropped add-ons whose CustomResourceDefinitions, namespaces and volume claims are deleted with them, and so all objects and data
+     * Names dropped add-ons whose CRDs, namespaces and PVCs are deleted with them, and so all objects and data
      * in these. By default they stay.
      */
     public Addons purge(String... names) {
@@ -82,12 +82,12 @@ public final class Addons {
         return new Addons(install, helm, purge, Given.list("keep", names));
     }
 
-    /** The add-ons, in their order. The charts of the pods' network and of a cloud's controller are not among them. */
+    /** The add-ons, in their order. The charts of the pod network and of the cloud controller manager are not among them. */
     public List<Addon> all() {
         return install;
     }
 
-    /** The Helm program on this machine; empty if none was set. */
+    /** The Helm binary on this machine; empty if none was set. */
     public Optional<Path> helm() {
         return helm;
     }

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Programs from a repository of packages, which the host's own apt, dnf or yum installs. Immutable: every setter returns a new value.
+ * Binaries from a repository of packages, which the host's own apt, dnf or yum installs. Immutable: every setter returns a new value.
  */
 @CheckReturnValue
 public final class AptPrograms implements Programs {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * A certificate authority of the caller's. Immutable. {@link #toString()} does not show the key.
+ * A certificate authority (CA) that the caller provides. Immutable. {@link #toString()} does not show the key.
  *
  * @param certificate the certificate in PEM form
  * @param key the private key in PEM form

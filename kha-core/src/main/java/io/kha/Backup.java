@@ -20,13 +20,13 @@ public final class Backup {
         this.key = key;
     }
 
-    /** A backup without encryption. The file has all Secrets of the cluster and the keys of its authorities. */
+    /** A backup without encryption. The file has all Secrets of the cluster and the keys of its CAs. */
     public static Backup at(Path file) {
         return new Backup(Objects.requireNonNull(file, "file"), Optional.empty());
     }
 
     /**
-     * A backup to be written to a stream, without encryption. kha first makes and checks all of it in the temporary folder, so a backup
+     * A backup to be written to a stream, without encryption. kha first makes and checks all of it in the temporary directory, so a backup
      * that cannot be made writes nothing. kha flushes the stream, and does not close it.
      */
     public static Backup to(OutputStream out) {

@@ -75,16 +75,16 @@ public final class Binaries {
 
     /**
      * Runs flanneld as a unit, with its network in etcd and Docker's bridge in the host's subnet. Needs {@link Cni#flannel}, Docker, and
-     * {@code flanneld} among the programs.
+     * {@code flanneld} among the binaries.
      *
-     * @param version that of the program, such as {@code 0.14.0}. Versions before 0.18 read etcd's API v2, which etcd has up to 3.5
+     * @param version that of the binary, such as {@code 0.14.0}. Versions before 0.18 read etcd's API v2, which etcd has up to 3.5
      */
     public Binaries flanneld(String version) {
         return with(
                 v -> v.flanneld = Optional.of(Given.word("flanneld", version).replaceFirst("^v", "")));
     }
 
-    /** Installs packages from the nodes' own repositories that bring the programs to {@code /usr/bin}. Needs {@link Programs#present()}. */
+    /** Installs packages from the nodes' own repositories that bring the binaries to {@code /usr/bin}. Needs {@link Programs#present()}. */
     public Binaries packages(String... names) {
         return with(v -> v.packages = Given.list("packages", names));
     }
@@ -92,8 +92,8 @@ public final class Binaries {
     /**
      * Leaves the signing of all certificates to somebody else; see {@link Kha#requests}.
      *
-     * @param folder has the folders {@code cluster}, {@code etcd} and {@code front-proxy}, each with an authority's {@code ca.crt} and
-     *     the certificates that this authority has signed. The files are read now, so call this again after the signing
+     * @param folder has the directories {@code cluster}, {@code etcd} and {@code front-proxy}, each with a CA's {@code ca.crt} and
+     *     the certificates that this CA has signed. The files are read now, so call this again after the signing
      */
     public Binaries signedIn(Path folder) {
         return with(v -> v.signed = Optional.of(SignedFolder.read(Objects.requireNonNull(folder, "signedIn"))));
@@ -129,22 +129,22 @@ public final class Binaries {
         return values.flanneld;
     }
 
-    /** The packages that bring the programs. The default is none. */
+    /** The packages that bring the binaries. The default is none. */
     public List<String> packages() {
         return values.packages;
     }
 
-    /** The folder of requests and signed certificates; empty if kha signs. */
+    /** The directory of requests and signed certificates; empty if kha signs. */
     public Optional<Path> signedIn() {
         return values.signed.map(SignedFolder::path);
     }
 
-    /** The certificates that were read from that folder in PEM form, by their paths in the folder. */
+    /** The certificates that were read from that directory in PEM form, by their paths in the directory. */
     public Map<String, String> signed() {
         return values.signed.map(SignedFolder::certificates).orElse(Map.of());
     }
 
-    /** Why files of that folder could not be read; always empty in a {@link Cluster}. */
+    /** Why files of that directory could not be read; always empty in a {@link Cluster}. */
     public List<String> troubles() {
         return values.signed.map(SignedFolder::troubles).orElse(List.of());
     }

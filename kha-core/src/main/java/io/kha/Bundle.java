@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file with the programs, images, charts and manifests that a definition would download, for a site without Internet. There, {@link
+ * One file with the binaries, images, charts and manifests that a definition would download, for an air-gapped site. There, {@link
  * Downloads#bundle(Path)} builds and upgrades the cluster from it. Files that the definition names by their paths are not in it. Immutable.
  *
  * <pre>{@code
@@ -42,9 +42,9 @@ public final class Bundle implements JsonDocument {
 
     /**
      * Downloads what a definition needs, and writes it to a new file. No host is contacted. The definition may already name this file as its
-     * bundle. If the call fails, there is no file. Images need the program skopeo.
+     * bundle. If the call fails, there is no file. Images need skopeo.
      *
-     * @throws DownloadFailedException if only programs are missing, and their sites may answer later
+     * @throws DownloadFailedException if only binaries are missing, and their sites may answer later
      * @throws KhaException if the file exists or cannot be written, or with all that cannot be downloaded
      * @throws InterruptedRunException if the thread is interrupted
      */
@@ -68,8 +68,8 @@ public final class Bundle implements JsonDocument {
     }
 
     /**
-     * Tries all that a definition downloads, without any host, and writes no bundle. Programs are downloaded even if the cache has them, and
-     * unpacked; their pinned digests are compared with the projects' checksum files. Of images, no layers are fetched; they need the program
+     * Tries all that a definition downloads, without any host, and writes no bundle. Binaries are downloaded even if the cache has them, and
+     * unpacked; their pinned digests are compared with the projects' checksum files. Of images, no layers are fetched; they need
      * skopeo. What cannot be had is in the report, and is no exception.
      *
      * @throws KhaException for bad options, or a release before 1.24
@@ -122,7 +122,7 @@ public final class Bundle implements JsonDocument {
         return index.architectures().stream().map(String::valueOf).toList();
     }
 
-    /** Its programs, with their versions. */
+    /** Its binaries, with their versions. */
     public List<String> programs() {
         return index.names(Entry.Kind.PROGRAM);
     }
@@ -211,7 +211,7 @@ public final class Bundle implements JsonDocument {
             return this;
         }
 
-        /** Sets the folder that keeps programs and images for the next bundle, as {@link Kha.Builder#downloadCache} does. The default is a temporary one. */
+        /** Sets the directory that keeps binaries and images for the next bundle, as {@link Kha.Builder#downloadCache} does. The default is a temporary one. */
         public Options downloadCache(Path folder) {
             cache = Optional.of(Objects.requireNonNull(folder, "folder"));
             return this;

@@ -70,7 +70,7 @@ public final class Chart extends Addon {
      * A chart on this machine, which kha sends to a master.
      *
      * @param name the name of the release, an RFC 1123 label of at most 53 characters
-     * @param archiveOrFolder an archive from {@code helm package} or {@code helm pull}, or a folder with {@code Chart.yaml}
+     * @param archiveOrFolder an archive from {@code helm package} or {@code helm pull}, or a directory with {@code Chart.yaml}
      */
     public static Chart of(String name, Path archiveOrFolder) {
         var path = Objects.requireNonNull(archiveOrFolder, "chart").toAbsolutePath();
@@ -101,17 +101,17 @@ public final class Chart extends Addon {
         return of(name, parts[0], parts.length > 1 ? parts[1] : "", version);
     }
 
-    /** Sets the login for an https or oci repository. The default for oci is the registry's {@link Images#login}. */
+    /** Sets the credentials for an https or oci repository. The default for oci is the registry's {@link Images#login}. */
     public Chart login(String user, Secret password) {
         return with(v -> v.login = Optional.of(new RegistryLogin(user, password)));
     }
 
-    /** Sets the authorities of the repository's certificate, in PEM form, in the place of those that the masters trust. */
+    /** Sets the CAs of the repository's certificate, in PEM form, in the place of those that the masters trust. */
     public Chart ca(String pem) {
         return with(v -> v.ca = Objects.requireNonNull(pem, "ca").isBlank() ? "" : PemText.of(pem));
     }
 
-    /** With true, Helm reaches the chart's OCI registry without TLS, and sends it no login. The default is false. */
+    /** With true, Helm reaches the chart's OCI registry without TLS, and sends it no credentials. The default is false. */
     public Chart plainHttp(boolean plainHttp) {
         return with(v -> v.plainHttp = plainHttp);
     }
@@ -206,7 +206,7 @@ public final class Chart extends Addon {
         return fields.name;
     }
 
-    /** The archive or the folder on this machine; empty for a chart from a repository. */
+    /** The archive or the directory on this machine; empty for a chart from a repository. */
     public Optional<Path> path() {
         return fields.source.path();
     }
@@ -226,12 +226,12 @@ public final class Chart extends Addon {
         return fields.source.version();
     }
 
-    /** The chart's own login for its repository. */
+    /** The chart's own credentials for its repository. */
     public Optional<RegistryLogin> login() {
         return fields.login;
     }
 
-    /** The authorities of the repository's certificate; empty for those that the masters trust. */
+    /** The CAs of the repository's certificate; empty for those that the masters trust. */
     public String ca() {
         return fields.ca;
     }

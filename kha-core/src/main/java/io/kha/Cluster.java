@@ -142,7 +142,7 @@ public final class Cluster implements JsonDocument {
         return draft.effectiveEndpoint().orElseThrow();
     }
 
-    /** The pods' network. */
+    /** The pod network. */
     public Cni network() {
         return Objects.requireNonNull(draft.network());
     }
@@ -177,12 +177,12 @@ public final class Cluster implements JsonDocument {
         return derived.runtime;
     }
 
-    /** The source of the Kubernetes programs. The default is {@link Programs#apt()} without settings, with which kha downloads them. */
+    /** The source of the Kubernetes binaries. The default is {@link Programs#apt()} without settings, with which kha downloads them. */
     public Programs programs() {
         return draft.programs();
     }
 
-    /** How kha downloads programs; empty if the definition names a source of Kubernetes and says nothing of downloads. */
+    /** How kha downloads binaries; empty if the definition names a source of Kubernetes and says nothing of downloads. */
     public Optional<Downloads> downloads() {
         return draft.effectiveDownloads();
     }
@@ -192,12 +192,12 @@ public final class Cluster implements JsonDocument {
         return draft.images();
     }
 
-    /** The settings of Kubernetes' own programs, with those that {@link #hardening()} adds. */
+    /** The settings of the Kubernetes components, with those that {@link #hardening()} adds. */
     public Kubeadm kubeadm() {
         return derived.kubeadm;
     }
 
-    /** The certificate authorities and the validity of certificates. */
+    /** The CAs and the validity of certificates. */
     public Pki pki() {
         return draft.pki();
     }
@@ -398,7 +398,7 @@ public final class Cluster implements JsonDocument {
             return set(v -> v.endpoint = Objects.requireNonNull(endpoint, "endpoint"));
         }
 
-        /** Sets the pods' network. Required. */
+        /** Sets the pod network. Required. */
         public Builder network(Cni network) {
             return set(v -> v.network = Objects.requireNonNull(network, "network"));
         }
@@ -448,13 +448,13 @@ public final class Cluster implements JsonDocument {
             return set(v -> v.runtime = Objects.requireNonNull(runtime, "runtime"));
         }
 
-        /** Sets the source of the Kubernetes programs. By default, kha {@linkplain Downloads downloads} them. */
+        /** Sets the source of the Kubernetes binaries. By default, kha {@linkplain Downloads downloads} them. */
         public Builder programs(Programs programs) {
             return set(v -> v.programs = Objects.requireNonNull(programs, "programs"));
         }
 
         /**
-         * Changes how kha downloads programs. In a definition that names {@link #programs}, this also lets kha download what it names no
+         * Changes how kha downloads binaries. In a definition that names {@link #programs}, this also lets kha download what it names no
          * source for: etcd, Helm, containerd and runc.
          */
         public Builder downloads(UnaryOperator<Downloads> change) {
@@ -471,22 +471,22 @@ public final class Cluster implements JsonDocument {
             return images(change.apply(values.images));
         }
 
-        /** Sets the settings of Kubernetes' own programs. The default is {@link Kubeadm#defaults()}. */
+        /** Sets the settings of the Kubernetes components. The default is {@link Kubeadm#defaults()}. */
         public Builder kubeadm(Kubeadm kubeadm) {
             return set(v -> v.kubeadm = Objects.requireNonNull(kubeadm, "kubeadm"));
         }
 
-        /** Changes the settings of Kubernetes' own programs. Unlike this builder they are immutable, so return what their setters return. */
+        /** Changes the settings of the Kubernetes components. Unlike this builder they are immutable, so return what their setters return. */
         public Builder kubeadm(UnaryOperator<Kubeadm> change) {
             return kubeadm(change.apply(values.kubeadm));
         }
 
-        /** Sets the certificate authorities and the validity of certificates. The default is {@link Pki#generated()}. */
+        /** Sets the CAs and the validity of certificates. The default is {@link Pki#generated()}. */
         public Builder pki(Pki pki) {
             return set(v -> v.pki = Objects.requireNonNull(pki, "pki"));
         }
 
-        /** Changes the certificate authorities or the validity of certificates. */
+        /** Changes the CAs or the validity of certificates. */
         public Builder pki(UnaryOperator<Pki> change) {
             return pki(change.apply(values.pki));
         }

@@ -137,7 +137,7 @@ public final class ClusterStatus implements JsonDocument {
         return etcd;
     }
 
-    /** The certificates of masters, etcd members and kubelets. The first one ends earliest. */
+    /** The certificates of masters, etcd members and kubelets. The first one expires first. */
     public List<CertificateStatus> certificates() {
         return certificates;
     }

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The pods' network. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built. */
+/** The pod network. Immutable: every setter returns a new value. Values are checked when a {@link Cluster} is built. */
 @CheckReturnValue
 public final class Cni {
     /** The kinds of networks. */
@@ -115,7 +115,7 @@ public final class Cni {
      * Installs the network of a manifest, such as Calico's or Cilium's, and waits until the nodes are Ready. The file is read now; if it cannot
      * be read, building the cluster fails with the reason.
      *
-     * <p>The pods' network is put where the manifests of Calico, Cilium and flannel have their default, and in place of
+     * <p>The pod network is put where the manifests of Calico, Cilium and flannel have their default, and in place of
      * {@code {podSubnet}}. The {@link #kind()} is {@link Kind#NONE}.
      *
      * @param podSubnet the network of the pods in CIDR form
@@ -142,7 +142,7 @@ public final class Cni {
 
     /**
      * Installs the network of a chart, such as Cilium's, and waits until the nodes are Ready. Write {@code {podSubnet}} where the chart's
-     * values name the pods' network. The cluster needs {@link Addons#helm(Path)}. The {@link #kind()} is {@link Kind#NONE}.
+     * values name the pod network. The cluster needs {@link Addons#helm(Path)}. The {@link #kind()} is {@link Kind#NONE}.
      *
      * @param podSubnet the network of the pods in CIDR form
      */
@@ -152,7 +152,7 @@ public final class Cni {
     }
 
     /**
-     * Installs Cilium by its project's chart, with the values that follow from the cluster's definition: the pods' networks, and without
+     * Installs Cilium by its project's chart, with the values that follow from the cluster's definition: the pod networks, and without
      * kube-proxy its replacement and the API's address. {@link #chart(UnaryOperator)} adds other values. The {@link #kind()} is {@link
      * Kind#NONE}.
      *
@@ -233,12 +233,12 @@ public final class Cni {
         return with(v -> v.backend = Objects.requireNonNull(backend, "backend"));
     }
 
-    /** Sets the prefix length of each node's part of the pods' network. */
+    /** Sets the prefix length of each node's part of the pod network. */
     public Cni nodePrefix(int nodePrefix) {
         return with(v -> v.nodePrefix = OptionalInt.of(nodePrefix));
     }
 
-    /** Sets the MTU of pods, in bytes. Only for {@link #bridge}. Pods that run keep theirs until they are made anew. */
+    /** Sets the MTU of pods, in bytes. Only for {@link #bridge}. Pods that run keep theirs until they are recreated. */
     public Cni mtu(int mtu) {
         return with(v -> v.mtu = Optional.of(mtu));
     }
@@ -270,7 +270,7 @@ public final class Cni {
         return values.podSubnet;
     }
 
-    /** The prefix length of each node's part of the pods' network. The default is 24, and 64 for IPv6. */
+    /** The prefix length of each node's part of the pod network. The default is 24, and 64 for IPv6. */
     public int nodePrefix() {
         return values.effectivePrefix();
     }

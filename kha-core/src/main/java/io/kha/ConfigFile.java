@@ -21,7 +21,7 @@ import javax.crypto.spec.PBEKeySpec;
  */
 @CheckReturnValue
 public final class ConfigFile {
-    /** Part of the names of folders on masters, so another number would restart their programs. */
+    /** Part of the names of directories on masters, so another number would restart their components. */
     private static final int ROUNDS = 600_000;
 
     private final Content content;

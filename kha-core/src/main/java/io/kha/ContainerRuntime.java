@@ -2,7 +2,7 @@ package io.kha;
 
 import io.kha.transport.Engine;
 
-/** The program that runs the pods' containers on every host. Immutable. */
+/** The runtime that runs the pods' containers on every host. Immutable. */
 public final class ContainerRuntime {
     private final Engine engine;
 
@@ -25,7 +25,7 @@ public final class ContainerRuntime {
         return kubernetes.atLeast(1, 24) ? containerd() : docker();
     }
 
-    /** The program that holds the images and runs the containers. */
+    /** The container runtime that holds the images and runs the containers. */
     public Engine engine() {
         return engine;
     }

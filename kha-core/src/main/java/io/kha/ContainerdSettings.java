@@ -29,13 +29,13 @@ public final class ContainerdSettings {
         return new ContainerdSettings(Optional.empty(), Map.of(), Optional.empty());
     }
 
-    /** Sets the folder of images and containers, in place of {@code /var/lib/containerd}. It cannot change while the host is a node. */
+    /** Sets the directory of images and containers, in place of {@code /var/lib/containerd}. It cannot change while the host is a node. */
     public ContainerdSettings root(String folder) {
         return new ContainerdSettings(Optional.of(Given.word("root", folder)), runtimes, defaultRuntime);
     }
 
     /**
-     * Sets further runtimes by the names that a RuntimeClass has as its handler. Each is the path of a program that works like runc, such as
+     * Sets further runtimes by the names that a RuntimeClass has as its handler. Each is the path of a binary that works like runc, such as
      * {@code /usr/bin/nvidia-container-runtime}, or the type of a shim, such as {@code io.containerd.runsc.v1}. kha does not install them.
      * Replaces what an earlier call has set; {@link #mergeRuntimes} keeps it.
      */
@@ -60,7 +60,7 @@ public final class ContainerdSettings {
         return new ContainerdSettings(pool.root.or(() -> root), both, pool.defaultRuntime.or(() -> defaultRuntime));
     }
 
-    /** The folder of images and containers; empty for the host's own. */
+    /** The directory of images and containers; empty for the host's own. */
     public Optional<String> root() {
         return root;
     }

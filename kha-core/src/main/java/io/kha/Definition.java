@@ -21,7 +21,7 @@ public final class Definition {
     private Definition() {}
 
     /**
-     * Reads a cluster from a file. Relative paths in the definition begin at the folder of the file.
+     * Reads a cluster from a file. Relative paths in the definition begin at the directory of the file.
      *
      * <p><b>Only for trusted definitions:</b> one can read any file or variable, and send it anywhere. See {@link DefinitionReader}.
      *

@@ -16,11 +16,11 @@ import java.util.function.Function;
 /**
  * The files of a {@link Definition}, each laid over those before it and over those that it names by {@code extends}. Mappings merge by
  * key, add-ons and pools by name; null removes a key, and all else is replaced. A file can also be what {@code terraform output -json}
- * prints, of which only the output {@code kha} counts. Relative paths begin at the folder of their own file.
+ * prints, of which only the output {@code kha} counts. Relative paths begin at the directory of their own file.
  *
  * <p><b>The files are trusted like code.</b> Read those of others with a {@link DefinitionReader}.
  *
- * <p>Immutable: each call reads the files anew. It throws an {@link InvalidClusterException} with all errors and their files and lines,
+ * <p>Immutable: each call reads the files again. It throws an {@link InvalidClusterException} with all errors and their files and lines,
  * or a {@link KhaException} if a file cannot be read.
  */
 public final class DefinitionFiles {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * that you give or allow here, also in a later plan or apply. Anything else is an error with {@link ErrorCode#NOT_ALLOWED} and the key's
  * name. Reading makes no connection and looks up no name. Immutable: every setter returns a new reader.
  *
- * <p>The author still decides what runs as root on the allowed hosts, and can read all that you give. Add your own mirrors and programs
+ * <p>The author still decides what runs as root on the allowed hosts, and can read all that you give. Add your own mirrors and binaries
  * afterwards by {@link Cluster#with}, and give SSH keys to the transport.
  */
 @CheckReturnValue
@@ -77,8 +77,8 @@ public final class DefinitionReader {
     }
 
     /**
-     * Allows the files of one folder, at which the relative paths of texts begin. Links that lead out of it and {@code .git} are refused.
-     * Plans and applies read charts and programs again, so the author must not be able to change the folder once it was read.
+     * Allows the files of one directory, at which the relative paths of texts begin. Links that lead out of it and {@code .git} are refused.
+     * Plans and applies read charts and binaries again, so the author must not be able to change the directory once it was read.
      */
     public DefinitionReader folder(Path folder) {
         return allowing(c -> c.folder = Optional.of(new AllowedFolder(folder)));

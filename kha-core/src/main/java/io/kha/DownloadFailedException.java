@@ -1,8 +1,8 @@
 package io.kha;
 
 /**
- * Thrown when a program cannot be downloaded for a reason that may pass: its site is out of reach, overloaded or breaks off. No host has
- * been changed, and the same call may succeed later. A missing file, a refused login or a wrong digest is a plain {@link KhaException}.
+ * Thrown when a binary cannot be downloaded for a reason that may pass: its site is out of reach, overloaded or breaks off. No host has
+ * been changed, and the same call may succeed later. A missing file, a failed authentication or a wrong digest is a plain {@link KhaException}.
  */
 public final class DownloadFailedException extends KhaException {
     private static final long serialVersionUID = 1L;

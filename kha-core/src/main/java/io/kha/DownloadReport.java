@@ -22,7 +22,7 @@ public final class DownloadReport implements JsonDocument {
         return failures.isEmpty();
     }
 
-    /** A line for each program, image, chart and manifest that can be had. */
+    /** A line for each binary, image, chart and manifest that can be had. */
     public List<String> found() {
         return found;
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * How the machine that runs kha downloads the programs that a definition names no source for: Kubernetes, etcd, the CNI plugins, crictl,
+ * How the machine that runs kha downloads the binaries that a definition names no source for: Kubernetes, etcd, the CNI plugins, crictl,
  * containerd, runc and Helm. The hosts get them over SSH. Immutable: every setter returns a new value. Values are checked when a
  * {@link Cluster} is built.
  */
@@ -51,7 +51,7 @@ public final class Downloads {
         return DEFAULTS;
     }
 
-    /** Sets a mirror that has a folder for each site: {@code MIRROR/dl.k8s.io/release/..}, {@code MIRROR/github.com/etcd-io/..}, {@code MIRROR/get.helm.sh/..}. */
+    /** Sets a mirror that has a directory for each site: {@code MIRROR/dl.k8s.io/release/..}, {@code MIRROR/github.com/etcd-io/..}, {@code MIRROR/get.helm.sh/..}. */
     public Downloads mirror(URI address) {
         return mirror(Objects.requireNonNull(address, "mirror").toString());
     }
@@ -72,7 +72,7 @@ public final class Downloads {
         return with(v -> v.sites = Given.plus(v.sites, name, Given.path("address", address)));
     }
 
-    /** Sets the user for basic authentication at the mirrors. The projects' own sites never get the login. */
+    /** Sets the user for basic authentication at the mirrors. The projects' own sites never get the credentials. */
     public Downloads user(String user) {
         return with(v -> v.user = Optional.of(Given.word("user", user)));
     }
@@ -112,7 +112,7 @@ public final class Downloads {
     }
 
     /**
-     * Takes programs, images, charts and the manifests of URLs from a {@link Bundle}, and downloads nothing. The file has to exist only for
+     * Takes binaries, images, charts and the manifests of URLs from a {@link Bundle}, and downloads nothing. The file has to exist only for
      * plans and applies, so the same definition can write it.
      */
     public Downloads bundle(Path file) {

@@ -50,7 +50,7 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode INVALID_FILE = code("invalid-file", false);
     /** The steps of a recipe do not fit together, or a step or check breaks its contract. */
     public static final ErrorCode INVALID_RECIPE = code("invalid-recipe", false);
-    /** A file or folder on the machine that runs kha cannot be read or written. */
+    /** A file or directory on the machine that runs kha cannot be read or written. */
     public static final ErrorCode LOCAL_IO = code("local-io", false);
     /** A library or binary on the machine that runs kha is missing or incompatible. */
     public static final ErrorCode MISSING_DEPENDENCY = code("missing-dependency", false);
@@ -60,7 +60,7 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode NOT_FOUND = code("not-found", false);
     /** A download site is unreachable or overloaded, or the transfer broke off. */
     public static final ErrorCode DOWNLOAD_FAILED = code("download-failed", true);
-    /** A site or bundle lacks a file, or the site rejects the login or is not trusted. */
+    /** A site or bundle lacks a file, or the site rejects the credentials or is not trusted. */
     public static final ErrorCode DOWNLOAD_REFUSED = code("download-refused", false);
     /** A download does not have the expected checksum. */
     public static final ErrorCode CHECKSUM_MISMATCH = code("checksum-mismatch", false);

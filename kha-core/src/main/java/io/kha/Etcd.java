@@ -124,18 +124,18 @@ public final class Etcd {
     }
 
     /**
-     * Sets a folder with etcd and etcdctl on the machine that runs kha, for members that run as units. By default, the programs come from
+     * Sets a directory with etcd and etcdctl on the machine that runs kha, for members that run as units. By default, the binaries come from
      * {@link Cluster#programs()} if they are in there, otherwise from a {@linkplain Downloads download} if the definition downloads,
      * otherwise from the distribution's packages.
      *
-     * <p>Existing members get other programs one after the other. A plan refuses a version that cannot use their data.
+     * <p>Existing members get other binaries one after the other. A plan refuses a version that cannot use their data.
      */
     public Etcd programs(Path folder) {
         return with(v -> v.programs = Optional.of(Objects.requireNonNull(folder, "folder")));
     }
 
     /**
-     * Sets the folder for the members' data on their hosts. The default is {@code /var/lib/etcd}. Note that {@code kubeadm reset} empties
+     * Sets the directory for the members' data on their hosts. The default is {@code /var/lib/etcd}. Note that {@code kubeadm reset} empties
      * {@code /var/lib/etcd}, unless called with {@code --skip-phases=remove-etcd-member}.
      */
     public Etcd dataDir(String dataDir) {
@@ -186,7 +186,7 @@ public final class Etcd {
         return values.mode;
     }
 
-    /** The folder with etcd's programs; empty if none was set. */
+    /** The directory with etcd's binaries; empty if none was set. */
     public Optional<Path> programs() {
         return values.programs;
     }
@@ -213,7 +213,7 @@ public final class Etcd {
         return values.image.orElse("quay.io/coreos/etcd:" + (kubernetes.atLeast(1, 22) ? "v3.5.36" : "v3.4.37"));
     }
 
-    /** The folder for the members' data. The default is {@code /var/lib/etcd}. */
+    /** The directory for the members' data. The default is {@code /var/lib/etcd}. */
     public String dataDir() {
         return values.dataDir;
     }

@@ -43,7 +43,7 @@ public final class ExistingEtcd {
             this.trouble = Objects.requireNonNull(trouble, "trouble");
         }
 
-        /** The certificates of the authorities that have signed the members' certificates. */
+        /** The certificates of the CAs that have signed the members' certificates. */
         public String authority() {
             return authority;
         }
@@ -99,7 +99,7 @@ public final class ExistingEtcd {
     }
 
     /**
-     * Sets etcd's authority, and the client's certificate and key, which kha sends to every master. Reads the files at once. Without them, a
+     * Sets etcd's CA, and the client's certificate and key, which kha sends to every master. Reads the files at once. Without them, a
      * master must have the files already, and kha copies them to masters that lack them.
      */
     public ExistingEtcd credentials(Path authority, Path certificate, Path key) {
@@ -121,17 +121,17 @@ public final class ExistingEtcd {
         return new ExistingEtcd(endpoints, Optional.of(given), caFile, certFile, keyFile);
     }
 
-    /** Sets where the masters have etcd's authority. The default is {@code /etc/kubernetes/pki/existing-etcd/ca.crt}. */
+    /** Sets where the masters have etcd's CA. The default is {@code /etc/kubernetes/pki/existing-etcd/ca.crt}. */
     public ExistingEtcd caFile(String path) {
         return new ExistingEtcd(endpoints, credentials, Given.path("caFile", path), certFile, keyFile);
     }
 
-    /** Sets where the masters have the client's certificate. The default is {@code client.crt} in the same folder. */
+    /** Sets where the masters have the client's certificate. The default is {@code client.crt} in the same directory. */
     public ExistingEtcd certFile(String path) {
         return new ExistingEtcd(endpoints, credentials, caFile, Given.path("certFile", path), keyFile);
     }
 
-    /** Sets where the masters have the client's key. The default is {@code client.key} in the same folder. */
+    /** Sets where the masters have the client's key. The default is {@code client.key} in the same directory. */
     public ExistingEtcd keyFile(String path) {
         return new ExistingEtcd(endpoints, credentials, caFile, certFile, Given.path("keyFile", path));
     }
@@ -146,7 +146,7 @@ public final class ExistingEtcd {
         return credentials;
     }
 
-    /** Where the masters have etcd's authority. */
+    /** Where the masters have etcd's CA. */
     public String caFile() {
         return caFile;
     }

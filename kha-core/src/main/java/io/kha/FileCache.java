@@ -4,7 +4,7 @@ import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.inventory.LocalFiles;
 
 /**
- * Digests of programs and images, and unpacked archives of programs, for {@link Kha.Builder#fileCache several instances of Kha}. A file is
+ * Digests of binaries and images, and unpacked archives of binaries, for {@link Kha.Builder#fileCache several instances of Kha}. A file is
  * read again when it was replaced, or changed, also if its size and time of modification were kept. The cache holds nothing of any cluster. Thread-safe.
  */
 public final class FileCache implements AutoCloseable {
@@ -21,7 +21,7 @@ public final class FileCache implements AutoCloseable {
         return new InventoryReader(files);
     }
 
-    /** Removes the unpacked programs. A {@link Kha} with this cache can no longer plan, apply or verify. Further calls have no effect. */
+    /** Removes the unpacked binaries. A {@link Kha} with this cache can no longer plan, apply or verify. Further calls have no effect. */
     @Override
     public void close() {
         files.close();

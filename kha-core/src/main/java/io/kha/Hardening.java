@@ -41,7 +41,7 @@ public final class Hardening {
 
     /**
      * Sets further namespaces in which no pod security standard is enforced. {@code kube-system} is always exempt, and so are the
-     * namespaces of the pods' network and of the cloud's controller.
+     * namespaces of the pod network and of the cloud controller manager.
      */
     public Hardening exempt(String... namespaces) {
         return new Hardening(podSecurity, Given.list("exempt", namespaces));

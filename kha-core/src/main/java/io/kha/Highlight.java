@@ -16,13 +16,13 @@ public final class Highlight implements JsonDocument {
     /** A setting differs from the last apply. The subject is its path in the definition, such as {@code dns.replicas}; for an entry of a list it ends with that: {@code workers.10.0.0.23}. */
     public static final String EDIT = "edit";
 
-    /** The definition takes back what an earlier apply has changed. The subject is the number of that apply. */
+    /** The definition reverts what an earlier apply has changed. The subject is the number of that apply. */
     public static final String REVERT = "revert";
 
     /** What there is to know of the last apply. The subject is unfinished, unrecorded, unchanged, or kha if another version made it. */
     public static final String HISTORY = "history";
 
-    /** Hosts are no longer as the last apply left them. The subject is the id of the step that mends them. */
+    /** Hosts are no longer as the last apply left them. The subject is the id of the step that repairs them. */
     public static final String DRIFT = "drift";
 
     /** Work for which kha knows neither an edit nor drift as the cause, such as a renewal. The subject is the id of its step. */

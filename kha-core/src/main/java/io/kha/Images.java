@@ -56,7 +56,7 @@ public final class Images {
     }
 
     /**
-     * Sets image archives on the machine that runs kha, or folders of archives. The archives are in Docker's format, with or without gzip.
+     * Sets image archives on the machine that runs kha, or directories of archives. The archives are in Docker's format, with or without gzip.
      * Every host loads the images that it needs and lacks. Workers do not get the images of the control plane, nor the images that the
      * cluster names for etcd and nginx.
      */
@@ -86,7 +86,7 @@ public final class Images {
     }
 
     /**
-     * Sets the login for a registry or a mirror, with which all pods of the cluster can pull from there. A login that the definition no longer has is
+     * Sets the credentials for a registry or a mirror, with which all pods of the cluster can pull from there. Credentials that the definition no longer has are
      * removed from the hosts.
      *
      * @param registry the host, with its port if images or the mirror's address name one: {@code registry.example.org:5000}, {@code docker.io}
@@ -96,7 +96,7 @@ public final class Images {
         return new Images(repository, archives, mirrors, Given.plus(logins, name, new RegistryLogin(user, password)));
     }
 
-    /** The logins by registry. The default is none. */
+    /** The credentials by registry. The default is none. */
     public Map<String, RegistryLogin> logins() {
         return logins;
     }
@@ -106,7 +106,7 @@ public final class Images {
         return repository;
     }
 
-    /** The image archives and folders, as given. */
+    /** The image archives and directories, as given. */
     public List<Path> archives() {
         return archives;
     }

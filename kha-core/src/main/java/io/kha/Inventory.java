@@ -58,7 +58,7 @@ public final class Inventory {
     }
 
     /**
-     * Reads a file in INI or YAML, or a folder of such files, and the folders {@code group_vars} and {@code host_vars} beside them.
+     * Reads a file in INI or YAML, or a directory of such files, and the directories {@code group_vars} and {@code host_vars} beside them.
      *
      * @throws InvalidClusterException if the files cannot be read or have errors; the exception lists all of them
      */
@@ -93,7 +93,7 @@ public final class Inventory {
     }
 
     /**
-     * Makes a definition with the hosts of {@link #addTo}, their logins, and the version, subnets and network of kubespray's variables. A variable
+     * Makes a definition with the hosts of {@link #addTo}, their SSH settings, and the version, subnets and network of kubespray's variables. A variable
      * that would make it invalid is left out, with a warning.
      *
      * @param defaults gives all else. Its stacked etcd becomes an external one if the inventory's members are not the masters

@@ -24,7 +24,7 @@ public final class KeptSnapshot implements JsonDocument {
         return master;
     }
 
-    /** The name of the snapshot's folder in {@code /var/lib/kha/backups}, or in the timer's folder. */
+    /** The name of the snapshot's directory in {@code /var/lib/kha/backups}, or in the timer's directory. */
     public String name() {
         return name.toString();
     }

@@ -166,16 +166,16 @@ public final class Kha implements AutoCloseable {
             return this;
         }
 
-        /** Shares digests and unpacked programs with other instances. kha does not close the cache. By default, each has its own. */
+        /** Shares digests and unpacked binaries with other instances. kha does not close the cache. By default, each has its own. */
         public Builder fileCache(FileCache cache) {
             this.fileCache = Objects.requireNonNull(cache, "cache");
             return this;
         }
 
         /**
-         * Sets the folder that keeps {@linkplain Downloads downloaded} programs. Several processes can share it. By default, each {@code Kha}
-         * downloads into a temporary folder, which {@link Kha#close()} removes. Unless a {@link #fileCache} is given, the folder also keeps the
-         * digests of local programs and images, and unpacked archives of programs, so that a later process reads only what has changed.
+         * Sets the directory that keeps {@linkplain Downloads downloaded} binaries. Several processes can share it. By default, each {@code Kha}
+         * downloads into a temporary directory, which {@link Kha#close()} removes. Unless a {@link #fileCache} is given, the directory also keeps the
+         * digests of local binaries and images, and unpacked archives of binaries, so that a later process reads only what has changed.
          */
         public Builder downloadCache(Path folder) {
             this.downloadCache = Objects.requireNonNull(folder, "folder");
@@ -219,7 +219,7 @@ public final class Kha implements AutoCloseable {
 
     /**
      * Reads every host and returns the changes that an apply would make. Changes nothing. A host that does not answer is an error in the
-     * plan. {@linkplain Downloads Downloads} the programs that the hosts need, unless the cache has them.
+     * plan. {@linkplain Downloads Downloads} the binaries that the hosts need, unless the cache has them.
      *
      * @param absent the names of hosts that are allowed to be absent, now and when the plan is applied. They do not select the
      *     hosts to change: a plan always covers all. A named worker that answers
@@ -244,7 +244,7 @@ public final class Kha implements AutoCloseable {
      * Returns the definitions to plan and apply in turn, for an upgrade over several minor versions. The last is the given one. Those before
      * it have the versions between, and hold the workers for as long as the skew allows. Changes nothing. After an interruption, call this again.
      *
-     * <p>The list has only the given definition if no stage is needed, or if its source of programs has only one version. In that case its
+     * <p>The list has only the given definition if no stage is needed, or if its source of binaries has only one version. In that case its
      * {@linkplain #plan plan} says what to do.
      *
      * @throws KhaException if the definition holds a worker that would be too far behind, does not fit a version between, or skips to a version that kha does not know
@@ -371,7 +371,7 @@ public final class Kha implements AutoCloseable {
 
     /**
      * Does {@link #verify}, and then starts a pod on each node to try what applications need: logs, exec, signals, the network between
-     * nodes with packets of full size, a Service, and DNS. Needs no Internet. Locks the masters meanwhile, and deletes the pods again, also
+     * nodes with packets of full size, a Service, and DNS. Works air-gapped. Locks the masters meanwhile, and deletes the pods again, also
      * those of a run that was killed. What could not be tried is a finding.
      */
     public Report verifyDeeply(Cluster cluster) {
@@ -460,23 +460,23 @@ public final class Kha implements AutoCloseable {
     /**
      * Returns a new kubeconfig for a person, who has the rights that RBAC gives the name and the groups. Changes nothing.
      *
-     * @param life how long the certificate is valid, at most as long as the authority. Kubernetes cannot revoke it earlier
-     * @throws KhaException if no master that answers has the authority's key
+     * @param life how long the certificate is valid, at most as long as the CA. Kubernetes cannot revoke it earlier
+     * @throws KhaException if no master that answers has the CA's key
      */
     public Access access(Cluster cluster, String user, Duration life, String... groups) {
         return calls.read("access", cluster, it -> it.credentials(cluster).person(user, life, groups));
     }
 
-    /** Returns every certificate on the hosts, the one that ends first at the front. Throws a {@link KhaException} if a host does not answer. */
+    /** Returns every certificate on the hosts, sorted by expiry date. Throws a {@link KhaException} if a host does not answer. */
     public List<CertificateStatus> certificates(Cluster cluster) {
         return calls.read("certificates", cluster, it -> it.credentials(cluster).certificates());
     }
 
     /**
-     * Has the hosts make keys that they lack, and writes certificate requests into the folder of {@link Binaries#signedIn}.
+     * Has the hosts make keys that they lack, and writes certificate requests into the directory of {@link Binaries#signedIn}.
      *
      * @param absent the names of hosts that are allowed to be absent
-     * @return the requests whose certificates are missing, wrong or near their end; {@code NAME.csr} is to get {@code NAME.crt} beside it
+     * @return the requests whose certificates are missing, wrong or about to expire; {@code NAME.csr} is to get {@code NAME.crt} beside it
      */
     public List<Path> requests(Cluster cluster, String... absent) {
         return calls.work("requests", cluster, it -> it.credentials(cluster).requests(absent));
@@ -498,7 +498,7 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
-     * Returns a plan that <b>destroys the cluster</b> with all data of etcd. Changes nothing until the plan is applied. Programs, packages
+     * Returns a plan that <b>destroys the cluster</b> with all data of etcd. Changes nothing until the plan is applied. Binaries, packages
      * and images stay on the hosts, and hosts of other clusters are left alone.
      *
      * @param absent the names of hosts that are allowed to be absent, and then stay as they are
@@ -509,7 +509,7 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
-     * Returns a plan that drains hosts, deletes their nodes and resets them. The next apply of the definition joins them anew. Refuses etcd
+     * Returns a plan that drains hosts, deletes their nodes and resets them. The next apply of the definition joins them again. Refuses etcd
      * members and the last master. To remove hosts for good, see {@link Cluster.Builder#leaving(String...)}.
      *
      * @param names the names of hosts of the cluster
@@ -576,13 +576,13 @@ public final class Kha implements AutoCloseable {
         return calls.work("rehearse", cluster, it -> it.rehearsal(cluster).of(snapshot.master(), snapshot.folder()));
     }
 
-    /** Checks a kept snapshot, and returns a plan that <b>takes the cluster back</b> to it, as {@link #restore(Cluster, Backup, String...)} does. */
+    /** Checks a kept snapshot, and returns a plan that <b>rolls the cluster back</b> to it, as {@link #restore(Cluster, Backup, String...)} does. */
     public Plan restore(Cluster cluster, KeptSnapshot snapshot, String... absent) {
         return planned("restore", cluster, it -> it.restore(cluster, recipe, snapshot, absent));
     }
 
     /**
-     * Checks a backup, and returns a plan that <b>takes the cluster back</b> to it, on the same hosts or on bare ones. The definition needs the
+     * Checks a backup, and returns a plan that <b>rolls the cluster back</b> to it, on the same hosts or on bare ones. The definition needs the
      * backup's minor version of Kubernetes. Hosts that do not fit the backup are wiped and join again, as {@link Plan#destroys()} says. Changes nothing until
      * this {@code Kha} applies the plan. After an interruption, call this again: the new plan goes on from there.
      */
@@ -602,8 +602,8 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
-     * Returns a plan that goes back to the data from before the last restore, and brings the cluster up. Needs no backup and no API. If no
-     * member has the backup's data yet, the plan gives the restore up, and nothing is lost. Otherwise it <b>takes back what was written since
+     * Returns a plan that rolls back to the data from before the last restore, and brings the cluster up. Needs no backup and no API. If no
+     * member has the backup's data yet, the plan gives the restore up, and nothing is lost. Otherwise it <b>discards what was written since
      * the restore</b>. After an interruption, call this again. Once the restore is undone, the plan is empty.
      *
      * @param absent the names of workers that are allowed to be absent
@@ -617,7 +617,7 @@ public final class Kha implements AutoCloseable {
     /**
      * Returns the plan for a stage of a rotation, which needs all hosts. After an interruption, call this again with the same stage.
      *
-     * @param keys what to replace; later stages need none, and take no others. An authority becomes the definition's, or else a new one
+     * @param keys what to replace; later stages need none, and take no others. A CA becomes the definition's, or else a new one
      */
     @CheckReturnValue
     public Plan rotate(Cluster cluster, Rotation stage, Rotation.Key... keys) {
@@ -625,7 +625,7 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
-     * Returns a plan that only renews the certificates that have expired or end within {@link Pki#renewBefore()}, and restarts what uses
+     * Returns a plan that only renews the certificates that have expired or expire within {@link Pki#renewBefore()}, and restarts what uses
      * them; it is empty if none is due. It drains nothing, downloads nothing, and needs no API. No edit of the definition takes effect, and
      * the history stays as it is, so a nightly job can apply it.
      *

@@ -19,12 +19,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Settings of Kubernetes' own programs, which kubeadm sets up. Immutable: every setter returns a new value. Values are checked when a
+ * Settings of the Kubernetes components, which kubeadm sets up. Immutable: every setter returns a new value. Values are checked when a
  * {@link Cluster} is built.
  */
 @CheckReturnValue
 public final class Kubeadm {
-    /** A program that accepts further flags. */
+    /** A component that accepts further flags. */
     public enum Component {
         APISERVER,
         CONTROLLER_MANAGER,
@@ -33,7 +33,7 @@ public final class Kubeadm {
     }
 
     /**
-     * A file or folder of the masters that a static pod sees.
+     * A file or directory of the masters that a static pod sees.
      *
      * @param hostPath the path on the masters
      * @param mountPath the path in the pod
@@ -99,22 +99,22 @@ public final class Kubeadm {
     }
 
     /**
-     * Sets another folder for kubeadm's certificates, such as kubespray's {@code /etc/kubernetes/ssl}. {@code /etc/kubernetes/pki} is a link to
-     * it then. A running cluster can only give the folder up, by setting {@code /etc/kubernetes/pki}.
+     * Sets another directory for kubeadm's certificates, such as kubespray's {@code /etc/kubernetes/ssl}. {@code /etc/kubernetes/pki} is a link to
+     * it then. A running cluster can only give the directory up, by setting {@code /etc/kubernetes/pki}.
      */
     public Kubeadm certificatesDir(String folder) {
         var path = Given.path("certificatesDir", folder);
         return with(v -> v.certificatesDir = path.equals(PkiFiles.USUAL) ? "" : path);
     }
 
-    /** kubeadm's folder for certificates; empty for {@code /etc/kubernetes/pki}. */
+    /** kubeadm's directory for certificates; empty for {@code /etc/kubernetes/pki}. */
     public Optional<String> certificatesDir() {
         return Optional.of(values.certificatesDir).filter(path -> !path.isEmpty());
     }
 
     /**
-     * Sets further flags of a program, with names without dashes.
-     * Replaces all flags that were set for this program before; {@link #mergeExtraArgs} keeps them.
+     * Sets further flags of a component, with names without dashes.
+     * Replaces all flags that were set for this component before; {@link #mergeExtraArgs} keeps them.
      */
     public Kubeadm extraArgs(Component component, Map<String, String> args) {
         Objects.requireNonNull(component, "component");
@@ -125,7 +125,7 @@ public final class Kubeadm {
         return with(v -> v.extraArgs = Collections.unmodifiableMap(all));
     }
 
-    /** Sets these flags of a program, and keeps its others. */
+    /** Sets these flags of a component, and keeps its others. */
     public Kubeadm mergeExtraArgs(Component component, Map<String, String> args) {
         return extraArgs(component, Given.plus(extraArgs(component), Given.strings("extraArgs", args)));
     }
@@ -165,7 +165,7 @@ public final class Kubeadm {
         return with(v -> v.kubectlUsers = Given.list("kubectlUsers", users));
     }
 
-    /** Shows a program of the control plane further files or folders of its master, for flags that name them. Replaces the program's earlier volumes. */
+    /** Mounts further files or directories of the master into a control plane component, for flags that name them. Replaces the component's earlier volumes. */
     public Kubeadm extraVolumes(Component component, List<Volume> volumes) {
         var all = new EnumMap<Component, List<Volume>>(Component.class);
         all.putAll(values.extraVolumes);
@@ -191,10 +191,10 @@ public final class Kubeadm {
     }
 
     /**
-     * Gives a program of the control plane a file, on all masters. Flags and other files name it by {@link #path}. A change restarts that
-     * program, one master at a time. Replaces the program's earlier file of this name.
+     * Gives a control plane component a file, on all masters. Flags and other files name it by {@link #path}. A change restarts that
+     * component, one master at a time. Replaces the component's earlier file of this name.
      *
-     * @param name the name of the file, without a folder
+     * @param name the name of the file, without a directory
      */
     public Kubeadm file(Component component, String name, ConfigFile file) {
         var before = files(Objects.requireNonNull(component, "component"));
@@ -202,7 +202,7 @@ public final class Kubeadm {
         return with(v -> v.files = Given.plus(v.files, component, own));
     }
 
-    /** Returns the path by which flags and files name a {@link #file} of a program, such as {@code /etc/kubernetes/files/apiserver/NAME}. */
+    /** Returns the path by which flags and files name a {@link #file} of a component, such as {@code /etc/kubernetes/files/apiserver/NAME}. */
     public static String path(Component component, String name) {
         return ControlPlaneFiles.seenAt(component) + "/" + Objects.requireNonNull(name, "name");
     }
@@ -213,7 +213,7 @@ public final class Kubeadm {
     }
 
     /**
-     * Sets the apiservers' issuers of tokens, and what they answer without a login. Needs Kubernetes 1.30, and excludes {@link #oidc(Oidc)}.
+     * Sets the apiservers' issuers of tokens, and what they answer to anonymous requests. Needs Kubernetes 1.30, and excludes {@link #oidc(Oidc)}.
      *
      * @param configuration an {@code AuthenticationConfiguration} as YAML or JSON; empty for none
      */
@@ -241,7 +241,7 @@ public final class Kubeadm {
 
     /**
      * Sets kubeadm's patches of the control plane's static pods, as YAML or JSON. Each has the name of its file for kubeadm, such as {@code
-     * kube-apiserver.yaml} or {@code etcd+json.yaml}. A change restarts the patched program, one master at a time. Needs Kubernetes 1.22.
+     * kube-apiserver.yaml} or {@code etcd+json.yaml}. A change restarts the patched component, one master at a time. Needs Kubernetes 1.22.
      * Replaces what an earlier call has set; {@link #mergePatches} keeps it.
      */
     public Kubeadm patches(Map<String, String> patches) {
@@ -267,7 +267,7 @@ public final class Kubeadm {
         return with(v -> v.encryptionKeys = plain);
     }
 
-    /** Further files and folders that a program of the control plane sees. The default is none. */
+    /** Further files and directories that a control plane component sees. The default is none. */
     public List<Volume> extraVolumes(Component component) {
         return values.extraVolumes.getOrDefault(component, List.of());
     }
@@ -277,7 +277,7 @@ public final class Kubeadm {
         return values.auditPolicy;
     }
 
-    /** The files of a program of the control plane, by their names. The default is none. */
+    /** The files of a control plane component, by their names. The default is none. */
     public Map<String, ConfigFile> files(Component component) {
         return values.files.getOrDefault(component, Map.of());
     }
@@ -340,7 +340,7 @@ public final class Kubeadm {
         return values.bindPort;
     }
 
-    /** Further flags of a program. The default is none. */
+    /** Further flags of a component. The default is none. */
     public Map<String, String> extraArgs(Component component) {
         return values.extraArgs.getOrDefault(component, Map.of());
     }

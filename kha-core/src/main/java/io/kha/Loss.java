@@ -53,7 +53,7 @@ public final class Loss implements JsonDocument {
     public static final String OBJECT_DATA = "object-data";
 
     /**
-     * What somebody has changed by hand in an object of an add-on, or in a node's file, is taken back. The name is the object's, or the
+     * What somebody has changed by hand in an object of an add-on, or in a node's file, is reverted. The name is the object's, or the
      * file's path with the setting in parentheses.
      */
     public static final String CHANGE_BY_HAND = "change-by-hand";
@@ -65,7 +65,7 @@ public final class Loss implements JsonDocument {
     public static final String NETWORK = "network";
 
     /**
-     * An object is deleted from the Kubernetes API, with all that belongs to it, such as the data of a volume claim. The name is {@code
+     * An object is deleted from the Kubernetes API, with all that belongs to it, such as the data of a PVC. The name is {@code
      * Kind/name} or {@code namespace/Kind/name}.
      */
     public static final String OBJECT = "object";

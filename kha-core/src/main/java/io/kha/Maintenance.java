@@ -70,7 +70,7 @@ public final class Maintenance {
                 Objects.requireNonNull(share, "maxUnavailable").strip());
     }
 
-    /** Sets how long a drain may take. Then the apply fails and names the pods; kha never deletes a pod against its budget. */
+    /** Sets how long a drain may take. Then the apply fails and names the pods; kha never deletes a pod against its PodDisruptionBudget. */
     public Maintenance drainTimeout(Duration time) {
         return with(v -> v.drainTimeout = Objects.requireNonNull(time, "drainTimeout"));
     }

@@ -44,7 +44,7 @@ public final class Manifests extends Addon {
     }
 
     /**
-     * The objects of a file, or of a folder's files that end in {@code .yaml}, {@code .yml} or {@code .json}, in the order of their names.
+     * The objects of a file, or of a directory's files that end in {@code .yaml}, {@code .yml} or {@code .json}, in the order of their names.
      * They are read now; if they cannot be read, building the cluster fails with the reason.
      *
      * @param name an RFC 1123 label of at most 53 characters
@@ -132,7 +132,7 @@ public final class Manifests extends Addon {
         return fields.given.text();
     }
 
-    /** The file, the folder or the URL that the objects were read from; empty for a given text. */
+    /** The file, the directory or the URL that the objects were read from; empty for a given text. */
     public String source() {
         return fields.given.source();
     }

@@ -48,7 +48,7 @@ public final class Oidc {
         return with(v -> v.clientId = Objects.requireNonNull(id, "clientId"));
     }
 
-    /** Sets the authorities of the issuer's certificate, in PEM form. */
+    /** Sets the CAs of the issuer's certificate, in PEM form. */
     public Oidc ca(String pem) {
         var text = Objects.requireNonNull(pem, "ca").isBlank() ? "" : PemText.of(pem);
         return with(v -> v.ca = text);
@@ -84,7 +84,7 @@ public final class Oidc {
         return values.clientId;
     }
 
-    /** The authorities of the issuer's certificate. The default is an empty text: those that the masters trust. */
+    /** The CAs of the issuer's certificate. The default is an empty text: those that the masters trust. */
     public String ca() {
         return values.ca;
     }

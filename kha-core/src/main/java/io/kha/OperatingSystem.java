@@ -135,7 +135,7 @@ public final class OperatingSystem {
 
     /**
      * Gives all hosts a file, before packages are installed. kha does not replace a file with other content that it has not written. It
-     * removes the file when the definition drops it, and in a reset. A change restarts those of Kubernetes' programs whose flags, fields or
+     * removes the file when the definition drops it, and in a reset. A change restarts the Kubernetes components whose flags, fields or
      * volumes name the file, and nothing else.
      *
      * @param path the absolute path on the hosts
@@ -191,7 +191,7 @@ public final class OperatingSystem {
         return with(v -> v.ports = Given.list("ports", ports));
     }
 
-    /** Sets containerd's folder and further runtimes. A pool's runtimes are added to the cluster's. */
+    /** Sets containerd's directory and further runtimes. A pool's runtimes are added to the cluster's. */
     public OperatingSystem containerd(ContainerdSettings settings) {
         return with(v -> v.containerd = Objects.requireNonNull(settings, "containerd"));
     }
@@ -201,7 +201,7 @@ public final class OperatingSystem {
         return containerd(change.apply(values.containerd));
     }
 
-    /** containerd's folder and further runtimes. */
+    /** containerd's directory and further runtimes. */
     public ContainerdSettings containerd() {
         return values.containerd;
     }

@@ -40,7 +40,7 @@ public final class Pki {
         return new Pki(values.with(change));
     }
 
-    /** Lets kha create all authorities. The default. */
+    /** Lets kha create all CAs. The default. */
     public static Pki generated() {
         return new Pki(new Values());
     }
@@ -51,40 +51,40 @@ public final class Pki {
     }
 
     /**
-     * Sets the cluster's authority from files in PEM form, which are read now. If a file cannot be read, building the cluster fails with
+     * Sets the cluster's CA from files in PEM form, which are read now. If a file cannot be read, building the cluster fails with
      * the reason.
      */
     public Pki clusterCa(Path certificate, Path key) {
         return with(v -> v.clusterCa = Optional.of(Authority.of(certificate, key)));
     }
 
-    /** Sets the cluster's authority, in PEM form. */
+    /** Sets the cluster's CA, in PEM form. */
     public Pki clusterCa(String certificate, Secret key) {
         return with(v -> v.clusterCa = Optional.of(new Authority(certificate, key, "")));
     }
 
     /**
-     * Sets etcd's authority from files in PEM form, which are read now. If a file cannot be read, building the cluster fails with the
+     * Sets etcd's CA from files in PEM form, which are read now. If a file cannot be read, building the cluster fails with the
      * reason.
      */
     public Pki etcdCa(Path certificate, Path key) {
         return with(v -> v.etcdCa = Optional.of(Authority.of(certificate, key)));
     }
 
-    /** Sets etcd's authority, in PEM form. */
+    /** Sets etcd's CA, in PEM form. */
     public Pki etcdCa(String certificate, Secret key) {
         return with(v -> v.etcdCa = Optional.of(new Authority(certificate, key, "")));
     }
 
     /**
-     * Sets the front proxy's authority from files in PEM form, which are read now. If a file cannot be read, building the cluster fails
+     * Sets the front proxy's CA from files in PEM form, which are read now. If a file cannot be read, building the cluster fails
      * with the reason.
      */
     public Pki frontProxyCa(Path certificate, Path key) {
         return with(v -> v.frontProxyCa = Optional.of(Authority.of(certificate, key)));
     }
 
-    /** Sets the front proxy's authority, in PEM form. */
+    /** Sets the front proxy's CA, in PEM form. */
     public Pki frontProxyCa(String certificate, Secret key) {
         return with(v -> v.frontProxyCa = Optional.of(new Authority(certificate, key, "")));
     }
@@ -94,7 +94,7 @@ public final class Pki {
         return with(v -> v.leafValidity = Objects.requireNonNull(validity, "leafValidity"));
     }
 
-    /** Sets how long the authorities that kha creates are valid. The default is 3650 days. */
+    /** Sets how long the CAs that kha creates are valid. The default is 3650 days. */
     public Pki caValidity(Duration validity) {
         return with(v -> v.caValidity = Objects.requireNonNull(validity, "caValidity"));
     }
@@ -105,24 +105,24 @@ public final class Pki {
     }
 
     /**
-     * Sets whether each kubelet serves with a certificate of the cluster's authority, which the apiservers then check. The default is
+     * Sets whether each kubelet serves with a certificate of the cluster's CA, which the apiservers then check. The default is
      * false: a kubelet of kubeadm signs its own. Kubelets from {@link Binaries} always have such a certificate.
      */
     public Pki kubeletServingCertificates(boolean signed) {
         return with(v -> v.kubeletServing = signed);
     }
 
-    /** The cluster's authority; empty if none was given. */
+    /** The cluster's CA; empty if none was given. */
     public Optional<Authority> clusterCa() {
         return values.clusterCa;
     }
 
-    /** etcd's authority; empty if none was given. */
+    /** etcd's CA; empty if none was given. */
     public Optional<Authority> etcdCa() {
         return values.etcdCa;
     }
 
-    /** The front proxy's authority; empty if none was given. */
+    /** The front proxy's CA; empty if none was given. */
     public Optional<Authority> frontProxyCa() {
         return values.frontProxyCa;
     }
@@ -132,7 +132,7 @@ public final class Pki {
         return values.leafValidity;
     }
 
-    /** How long the authorities that kha creates are valid. The default is 3650 days. */
+    /** How long the CAs that kha creates are valid. The default is 3650 days. */
     public Duration caValidity() {
         return values.caValidity;
     }

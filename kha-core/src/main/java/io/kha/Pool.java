@@ -161,12 +161,12 @@ public final class Pool {
         return values.holdVersion;
     }
 
-    /** Changes the login of the pool's hosts: {@code .ssh(s -> s.user("ubuntu"))}. What it does not set is as in {@link Cluster#ssh()}. */
+    /** Changes the SSH settings of the pool's hosts: {@code .ssh(s -> s.user("ubuntu"))}. What it does not set is as in {@link Cluster#ssh()}. */
     public Pool ssh(UnaryOperator<SshLogin> change) {
         return with(v -> v.ssh = Objects.requireNonNull(change.apply(v.ssh), "ssh"));
     }
 
-    /** In what the login of the pool's hosts differs from {@link Cluster#ssh()}. */
+    /** How the SSH settings of the pool's hosts differ from {@link Cluster#ssh()}. */
     public SshLogin ssh() {
         return values.ssh;
     }

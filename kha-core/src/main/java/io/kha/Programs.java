@@ -14,11 +14,11 @@ import java.util.function.UnaryOperator;
 public sealed interface Programs permits Programs.Folder, Programs.Archive, AptPrograms, Programs.Present {
 
     /**
-     * A folder on the machine that runs kha. kubeadm, kubelet and kubectl are directly in the folder, or in the subfolders that Kubernetes'
+     * A directory on the machine that runs kha. kubeadm, kubelet and kubectl are directly in the directory, or in the subfolders that Kubernetes'
      * archives use. The CNI plugins are in {@code cni}. Add etcd and etcdctl if etcd runs as systemd units. Before Kubernetes 1.31, also
      * add crictl if the runtime is containerd and the hosts do not have crictl.
      *
-     * @param path the path of the folder
+     * @param path the path of the directory
      */
     record Folder(Path path) implements Programs {
         public Folder {
@@ -31,7 +31,7 @@ public sealed interface Programs permits Programs.Folder, Programs.Archive, AptP
      * archive does not contain crictl. Before Kubernetes 1.31, hosts with containerd must already have crictl.
      *
      * @param path the path of the archive
-     * @param cni a folder or archive with the CNI plugins; empty if the hosts already have them
+     * @param cni a directory or archive with the CNI plugins; empty if the hosts already have them
      */
     record Archive(Path path, Optional<Path> cni) implements Programs {
         public Archive {
@@ -39,38 +39,38 @@ public sealed interface Programs permits Programs.Folder, Programs.Archive, AptP
             Objects.requireNonNull(cni, "cni");
         }
 
-        /** Returns the same source with the CNI plugins from a folder or {@code .tgz} archive on the machine that runs kha. */
+        /** Returns the same source with the CNI plugins from a directory or {@code .tgz} archive on the machine that runs kha. */
         public Archive cni(Path cni) {
             return new Archive(path, Optional.of(Objects.requireNonNull(cni, "cni")));
         }
     }
 
-    /** Programs that are already on the hosts. kha checks them and installs none. */
+    /** Binaries that are already on the hosts. kha checks them and installs none. */
     record Present() implements Programs {}
 
-    /** Takes the programs from a folder on the machine that runs kha. See {@link Folder} for its content. */
+    /** Takes the binaries from a directory on the machine that runs kha. See {@link Folder} for its content. */
     static Programs folder(Path path) {
         return new Folder(path);
     }
 
-    /** Takes the programs from the official {@code kubernetes-server} archive on the machine that runs kha. */
+    /** Takes the binaries from the official {@code kubernetes-server} archive on the machine that runs kha. */
     static Archive archive(Path path) {
         return new Archive(path, Optional.empty());
     }
 
     /**
-     * Takes the programs from the Debian packages of pkgs.k8s.io, which has a repository for each minor version. Requires the
+     * Takes the binaries from the Debian packages of pkgs.k8s.io, which has a repository for each minor version. Requires the
      * repository's key, found at {@code <repository>/Release.key}: {@code Programs.apt(a -> a.key(Path.of("kubernetes.asc")))}. The key
      * expires and is extended from time to time, so download it again when apt refuses it.
      *
-     * <p>Without any setting, this value is the default of a cluster, and means that kha downloads the programs.
+     * <p>Without any setting, this value is the default of a cluster, and means that kha downloads the binaries.
      */
     static AptPrograms apt() {
         return AptPrograms.DEFAULT;
     }
 
     /**
-     * Takes the programs from a repository of Debian packages.
+     * Takes the binaries from a repository of Debian packages.
      *
      * @param change sets the repository, its key or the version of the packages
      */
@@ -78,7 +78,7 @@ public sealed interface Programs permits Programs.Folder, Programs.Archive, AptP
         return change.apply(apt());
     }
 
-    /** Uses the programs that are already on the hosts. kha checks them and installs none. */
+    /** Uses the binaries that are already on the hosts. kha checks them and installs none. */
     static Programs present() {
         return new Present();
     }

@@ -4,7 +4,7 @@ import io.kha.internal.util.Given;
 import java.util.Objects;
 
 /**
- * The login for a registry of images, see {@link Images#login}. Immutable.
+ * The credentials for an image registry, see {@link Images#login}. Immutable.
  *
  * @param user the user's name
  * @param password the password or access token

@@ -1,14 +1,14 @@
 package io.kha;
 
-/** The stages in which {@link Kha#rotate} replaces authorities and keys, in their order. A cluster can stay between two stages for days. */
+/** The stages in which {@link Kha#rotate} replaces CAs and keys, in their order. A cluster can stay between two stages for days. */
 public enum Rotation {
-    /** Makes the new keys, and has all programs and pods accept the old and the new. Afterwards, give clients elsewhere both authorities. */
+    /** Makes the new keys, and has all components and pods accept the old and the new. Afterwards, give clients elsewhere both CAs. */
     TRUST_BOTH,
 
     /** Signs with the new keys, and replaces all certificates and pods' tokens. Afterwards, give clients elsewhere new kubeconfigs. */
     ISSUE_NEW,
 
-    /** Has all programs refuse what the old keys have signed. */
+    /** Has all components refuse what the old keys have signed. */
     DISTRUST_OLD;
 
     /** What can be rotated. */

@@ -36,7 +36,7 @@ public final class SnapshotTimer {
         return new SnapshotTimer(every, snapshots, folder);
     }
 
-    /** Sets where the snapshots are kept. Each member makes a folder of its own in this one, and touches nothing else there. */
+    /** Sets where the snapshots are kept. Each member makes a directory of its own in this one, and touches nothing else there. */
     public SnapshotTimer folder(String path) {
         return new SnapshotTimer(every, keep, Optional.of(Objects.requireNonNull(path, "folder")));
     }
@@ -51,7 +51,7 @@ public final class SnapshotTimer {
         return keep;
     }
 
-    /** The folder on the members; empty for kha's own, {@code /var/lib/kha/backups/timer}. */
+    /** The directory on the members; empty for kha's own, {@code /var/lib/kha/backups/timer}. */
     public Optional<String> folder() {
         return folder;
     }

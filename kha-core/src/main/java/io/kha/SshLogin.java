@@ -50,12 +50,12 @@ public final class SshLogin {
         return new SshLogin(values.with(change));
     }
 
-    /** Returns a login without settings. */
+    /** Returns empty SSH settings. */
     public static SshLogin defaults() {
         return new SshLogin(new Values());
     }
 
-    /** Returns all that a definition says of a host's login: each setting is the host's own, or else its pool's, or else the cluster's. */
+    /** Returns the effective SSH settings of a host: each setting is the host's own, or else its pool's, or else the cluster's. */
     public static SshLogin of(Cluster cluster, Host host) {
         var common = cluster.ssh()
                 .overriddenBy(cluster.node(host).pool().map(Pool::ssh).orElse(defaults()));
@@ -95,7 +95,7 @@ public final class SshLogin {
         return values.key;
     }
 
-    /** Sets the port to connect to. A host's own {@link Host#port()} goes before that of its pool's or cluster's login. */
+    /** Sets the port to connect to. A host's own {@link Host#port()} overrides the port of its pool or cluster. */
     public SshLogin port(int port) {
         return with(v -> v.port = Optional.of(port));
     }
@@ -155,18 +155,18 @@ public final class SshLogin {
         return values.inventory;
     }
 
-    /** Changes the login of one host, also a leaving one, given by its name or address. Only for the whole cluster. */
+    /** Changes the SSH settings of one host, also a leaving one, given by its name or address. Only for the whole cluster. */
     public SshLogin forHost(String host, UnaryOperator<SshLogin> change) {
         var word = Given.word("host", host);
         return hosts(Given.plus(values.hosts, word, change.apply(values.hosts.getOrDefault(word, defaults()))));
     }
 
-    /** Replaces all logins of {@link #forHost}. */
+    /** Replaces all SSH settings of {@link #forHost}. */
     public SshLogin hosts(Map<String, SshLogin> hosts) {
         return with(v -> v.hosts = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(hosts))));
     }
 
-    /** The logins of single hosts. A {@link Cluster} has them by the hosts' names. */
+    /** The SSH settings of single hosts. A {@link Cluster} has them by the hosts' names. */
     public Map<String, SshLogin> hosts() {
         return values.hosts;
     }

@@ -35,7 +35,7 @@ public interface ClusterApi {
                 .orElseGet(() -> Flannel.inPods(cluster) ? Flannel.manifest(cluster) : "");
     }
 
-    /** Returns the Kubernetes objects of an add-on, as YAML documents. Those of the pods' network have the cluster's addresses. */
+    /** Returns the Kubernetes objects of an add-on, as YAML documents. Those of the pod network have the cluster's addresses. */
     static String manifests(Manifests addon, Cluster cluster) {
         return cluster.network().addons().contains(addon) ? placed(addon.text(), cluster) : addon.text();
     }

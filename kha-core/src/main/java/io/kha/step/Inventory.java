@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  *
  * <p>If the definition has files for several architectures, {@link #on} gives those for a host. The entries whose names begin with {@code @} are for that method.
  *
- * @param programs the programs by name: {@code kubeadm}, {@code kubelet}, {@code cni/bridge}, {@code etcd}, ...
- * @param machines the machine type of each program by its name, as {@code uname -m} prints it. Scripts have no entry: they run on any
- *     machine. A program with a known {@link #release} is also there as {@code etcd 3.6.14}
+ * @param programs the binaries by name: {@code kubeadm}, {@code kubelet}, {@code cni/bridge}, {@code etcd}, ...
+ * @param machines the machine type of each binary by its name, as {@code uname -m} prints it. Scripts have no entry: they run on any
+ *     machine. A binary with a known {@link #release} is also there as {@code etcd 3.6.14}
  * @param archives the image archives
  */
 public record Inventory(Map<String, Content.Local> programs, Map<String, String> machines, List<Archive> archives) {
@@ -30,7 +30,7 @@ public record Inventory(Map<String, Content.Local> programs, Map<String, String>
         archives = List.copyOf(archives);
     }
 
-    /** The release that a program's file names, such as {@code 3.6.14}. kha looks only into {@code etcd}, and not every build names one. */
+    /** The release that a binary's file names, such as {@code 3.6.14}. kha looks only into {@code etcd}, and not every build names one. */
     public Optional<String> release(String program) {
         return machines.keySet().stream()
                 .filter(name -> name.startsWith(program + " "))
@@ -45,7 +45,7 @@ public record Inventory(Map<String, Content.Local> programs, Map<String, String>
     }
 
     /**
-     * Returns the files for a host. A program that is not there for its machine is that of another one, as {@link #machines} tells.
+     * Returns the files for a host. A binary that is not there for its machine is that of another one, as {@link #machines} tells.
      *
      * @param machine what {@code uname -m} prints on the host
      */

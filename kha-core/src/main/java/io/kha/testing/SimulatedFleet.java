@@ -91,11 +91,11 @@ public final class SimulatedFleet implements Transport {
     }
 
     /**
-     * The hosts of a cluster as earlier programs have left them in a folder, which is made if need be. New hosts are bare. Clusters with
-     * different addresses can share the folder. It is written at the end of each apply and by {@link #close}, which closing a {@code Kha}
+     * The hosts of a cluster as earlier programs have left them in a directory, which is made if need be. New hosts are bare. Clusters with
+     * different addresses can share the directory. It is written at the end of each apply and by {@link #close}, which closing a {@code Kha}
      * calls. Faults, the log, and the programs and packages that you have added are not kept. The format is not promised.
      *
-     * @throws io.kha.KhaException if the folder is in use, damaged, or of a build of kha that simulates hosts differently
+     * @throws io.kha.KhaException if the directory is in use, damaged, or of a build of kha that simulates hosts differently
      */
     public static SimulatedFleet keptIn(Path folder, Cluster cluster) {
         return keptBy(KeptFleet.open(
@@ -113,7 +113,7 @@ public final class SimulatedFleet implements Transport {
         return kept.fleet;
     }
 
-    /** Writes a fleet that is kept in a folder, which takes no connection afterwards, and frees the folder. Other fleets stay usable. */
+    /** Writes a fleet that is kept in a directory, which takes no connection afterwards, and frees the directory. Other fleets stay usable. */
     @Override
     public void close() {
         Optional.ofNullable(kept).ifPresent(it -> changing(it::close));
@@ -174,7 +174,7 @@ public final class SimulatedFleet implements Transport {
         }
     }
 
-    /** Simulated hosts take any login. */
+    /** Simulated hosts accept any credentials. */
     @Override
     public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
         return connect(host);
@@ -338,7 +338,7 @@ public final class SimulatedFleet implements Transport {
         return locked(() -> api(cluster).ask(method, path, contentType, body));
     }
 
-    /** Makes kha download a definition's programs for these hosts too, as a test of a mirror needs. By default they get stand-ins. */
+    /** Makes kha download a definition's binaries for these hosts too, as a test of a mirror needs. By default they get stand-ins. */
     public void realDownloads() {
         parts.programs.downloaded = true;
     }

@@ -90,7 +90,7 @@ public final class SimulatedHost {
         return fleet.locked(() -> parts.files.text(path));
     }
 
-    /** The paths of all that is below a folder, in order. */
+    /** The paths of all that is below a directory, in order. */
     public List<String> below(String folder) {
         return fleet.locked(() -> parts.files.below(folder));
     }
@@ -105,7 +105,7 @@ public final class SimulatedHost {
         fleet.changing(() -> parts.files.write(path, mode, owner, bytes));
     }
 
-    /** Makes a folder as root's, 0755. */
+    /** Makes a directory as root's, 0755. */
     public void mkdir(String path) {
         fleet.changing(() -> parts.files.mkdir(path, "0755", "root:root"));
     }
@@ -245,7 +245,7 @@ public final class SimulatedHost {
         return fleet.locked(parts.files::snapshot);
     }
 
-    /** Whether a program can be started: by an absolute path, or by a name that is in a folder of programs. */
+    /** Whether a program can be started: by an absolute path, or by a name that is in a directory of programs. */
     public boolean hasProgram(String program) {
         return fleet.locked(() -> parts.hasProgram(program));
     }
@@ -279,7 +279,7 @@ public final class SimulatedHost {
      * Makes a bare host a fresh machine of a distribution, as its installer or its cloud image leaves it, and boots it.
      *
      * @param name one of {@link SimulatedFleet#portraits()}, such as {@code ubuntu-24.04-cloud}
-     * @throws IllegalArgumentException if there is no such portrait
+     * @throws IllegalArgumentException if there is no such host profile
      */
     public void portrait(String name) {
         var portrait = Portrait.named(name);

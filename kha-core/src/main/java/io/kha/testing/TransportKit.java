@@ -42,7 +42,7 @@ import java.util.function.BiConsumer;
 /**
  * Checks a transport against a real host: commands, the lock, files, tunnels, interrupts and takeovers. Needs no test framework.
  *
- * <p>The host may be in use. The kit holds kha's lock, writes to a new folder in {@code /var/tmp} which it removes, and listens on the
+ * <p>The host may be in use. The kit holds kha's lock, writes to a new directory in {@code /var/tmp} which it removes, and listens on the
  * host's loopback for at most a minute. It touches no unit, package or image.
  */
 public final class TransportKit {

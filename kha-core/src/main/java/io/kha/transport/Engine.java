@@ -1,6 +1,6 @@
 package io.kha.transport;
 
-/** The program that holds the images and runs the containers on a host. */
+/** The container runtime that holds the images and runs the containers on a host. */
 public enum Engine {
     DOCKER,
     CONTAINERD

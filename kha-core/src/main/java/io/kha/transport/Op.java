@@ -37,7 +37,7 @@ public sealed interface Op {
 
     /**
      * Writes a file. The host never has half a file: the content is written next to its place, with mode and owner, and then renamed.
-     * Missing folders are created with mode 0755. Replaces a file or a link, but not a folder.
+     * Missing directories are created with mode 0755. Replaces a file or a link, but not a directory.
      */
     record WriteFile(String path, String mode, String owner, Content content) implements Op {
         public WriteFile {
@@ -62,7 +62,7 @@ public sealed interface Op {
         }
     }
 
-    /** Creates a folder and its parents, and sets the folder's mode and owner. */
+    /** Creates a directory and its parents, and sets the directory's mode and owner. */
     record MakeDirectory(String path, String mode, String owner) implements Op {
         @Override
         public String describe() {
@@ -70,7 +70,7 @@ public sealed interface Op {
         }
     }
 
-    /** Removes a file or a link. Fails for a folder. */
+    /** Removes a file or a link. Fails for a directory. */
     record Remove(String path) implements Op {
         @Override
         public String describe() {

@@ -20,7 +20,7 @@ public sealed interface Read<A> {
     }
 
     /**
-     * The state of a file, folder or link. Symbolic links are not followed. For a file of {@link #LIMIT} bytes or more, the answer has the
+     * The state of a file, directory or link. Symbolic links are not followed. For a file of {@link #LIMIT} bytes or more, the answer has the
      * size and digest, but no content.
      */
     record File(String path, Depth depth) implements Read<FileState> {

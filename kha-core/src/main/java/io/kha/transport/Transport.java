@@ -84,7 +84,7 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Whether the hosts need the real programs that a definition {@linkplain Cluster#downloads() downloads}. True by default. Simulated hosts
+     * Whether the hosts need the real binaries that a definition {@linkplain Cluster#downloads() downloads}. True by default. Simulated hosts
      * get small stand-ins, and nothing is downloaded for them. A transport that wraps another one has to pass this on.
      */
     default boolean needsDownloads() {

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 import net.schmizz.sshj.Config;
 
 /**
- * Reaches hosts over SSH, with one login for all but those of {@link #forHost} and {@link #forPool}. Each setting gives a new value:
+ * Reaches hosts over SSH, with the same SSH settings for all hosts except those of {@link #forHost} and {@link #forPool}. Each setting gives a new value:
  *
  * <pre>{@code
  * Ssh.as("ops").key("~/.ssh/id_ed25519").sudo()
@@ -107,8 +107,8 @@ public final class Ssh implements Transport {
     }
 
     /**
-     * Reaches one host with another login, which goes before that of its pool. The login inherits nothing; to share settings, derive it
-     * from a common value: {@code ops.forHost("w1", ops.user("ubuntu"))}. Its own logins by host or pool are not used.
+     * Reaches one host with other SSH settings, which override those of its pool. They inherit nothing; to share settings, derive them
+     * from a common value: {@code ops.forHost("w1", ops.user("ubuntu"))}. Their own settings by host or pool are not used.
      *
      * @param host the host's name, DNS name or address
      */
@@ -121,7 +121,7 @@ public final class Ssh implements Transport {
         return with(s -> s.hosts = Settings.with(s.hosts, address.name(), Objects.requireNonNull(login, "login")));
     }
 
-    /** Reaches the hosts of a {@link Pool} with another login, as {@link #forHost} does. Hosts that are leaving are in no pool. */
+    /** Reaches the hosts of a {@link Pool} with other SSH settings, as {@link #forHost} does. Hosts that are leaving are in no pool. */
     public Ssh forPool(String pool, Ssh login) {
         return with(s -> s.pools = Settings.with(s.pools, name("pool", pool), Objects.requireNonNull(login, "login")));
     }
@@ -145,7 +145,7 @@ public final class Ssh implements Transport {
     }
 
     /**
-     * Gives each host of an inventory the login that its variables name, over the settings that this value has now: user, private key, sudo,
+     * Gives each host of an inventory the SSH settings that its variables name, over the settings that this value has now: user, private key, sudo,
      * and {@code ansible_host} where that is not the node's address.
      */
     public Ssh logins(Inventory inventory) {
@@ -166,10 +166,10 @@ public final class Ssh implements Transport {
     }
 
     /**
-     * Adds a private key to log in with, in a format of OpenSSH, PEM or PuTTY. {@code ~/} at the begin is the home folder. The file is
+     * Adds a private key to log in with, in a format of OpenSSH, PEM or PuTTY. {@code ~/} at the begin is the home directory. The file is
      * read when a connection is made, so it may be written after this call. An unusable file is reported before a host is contacted.
      *
-     * @throws IllegalArgumentException if the path is a folder, or the text is the key itself
+     * @throws IllegalArgumentException if the path is a directory, or the text is the key itself
      */
     public Ssh key(String path) {
         return key(Path.of(noKey(path).strip()));
@@ -321,7 +321,7 @@ public final class Ssh implements Transport {
     }
 
     /**
-     * Sends every program and image from this machine. By default, hosts hand them on to each other, for which some run a second sshd at
+     * Sends every binary and image from this machine. By default, hosts hand them on to each other, for which some run a second sshd at
      * port 10222 during an apply. This also holds for the logins of {@link #forHost} and {@link #forPool}; set in such a login, it holds
      * for its hosts alone.
      */
