@@ -223,6 +223,15 @@ public enum Remedy {
         return filled(command.replace("`", ""), Wording.COMMAND, arguments);
     }
 
+    /** Returns a regular expression for the settings of the form {@code key: value}, which a layout cannot tell from prose otherwise. */
+    public static String plainSettings() {
+        return Stream.of(values())
+                .map(it -> it.command.replace("`", ""))
+                .filter(form -> form.matches("\\w+: [\\w.%/]+"))
+                .map(form -> form.replace(".", "\\.").replace("%s", "[^ ,;]+"))
+                .collect(Collectors.joining("|"));
+    }
+
     /** Returns a constant, such as a stage or a key of a rotation, as whoever has given the fleet's cluster writes it. */
     public static String spelled(Enum<?> constant, Fleet fleet) {
         return filled("%s", fleet.cluster().wording(), new Object[] {constant});
