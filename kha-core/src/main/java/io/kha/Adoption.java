@@ -28,14 +28,14 @@ final class Adoption {
         } catch (KhaException e) {
             throw last.map(revision -> ErrorCode.INVALID_DEFINITION.exception(
                             "the definition of revision " + revision.number() + " needs " + needs(revision)
-                                    + ": take it from the cluster's history, and provide that. The hosts alone do not give one: "
+                                    + ": get that definition from the cluster's history, and provide what it needs. A definition cannot be read from the hosts alone: "
                                     + e.getMessage(),
                             e))
                     .orElse(e);
         }
         var better = last.map(revision -> Problem.warning(
                 "history",
-                "this definition is read from the hosts, because that of revision " + revision.number() + " needs "
+                "this definition is read from the hosts, because the recorded definition of revision " + revision.number() + " needs "
                         + needs(revision),
                 "take the definition from the cluster's history, and provide what it needs"));
         return new Cluster(
@@ -57,9 +57,9 @@ final class Adoption {
         }
         var told = Problem.warning(
                 "history",
-                "the definition is that of revision " + revision.number()
-                        + (revision.ended() ? "" : ", whose apply has not ended")
-                        + (revision.needs().isEmpty() ? "" : "; it takes from this machine " + needs(revision)),
+                "the definition comes from revision " + revision.number()
+                        + (revision.ended() ? "" : ", whose apply has not finished")
+                        + (revision.needs().isEmpty() ? "" : ". On this machine it needs " + needs(revision)),
                 "read its plan before you apply it");
         var warnings = revision.ended() && revision.needs().isEmpty() ? List.<Problem>of() : List.of(told);
         return Optional.of(new Cluster(

@@ -59,7 +59,7 @@ public final class Backup {
         if (place instanceof Path file) {
             return file;
         }
-        throw new IllegalStateException("this backup has no file: it is a stream, which goes only one way");
+        throw new IllegalStateException("this backup has no file: it is a stream, which is either for reading or for writing");
     }
 
     /** The stream of {@link #to}. */

@@ -71,7 +71,7 @@ public final class DefinitionReader {
 
     private DefinitionReader adding(String name, Optional<String> text) {
         if (text.isPresent() && values.parts.stream().anyMatch(it -> it.name().equals(name))) {
-            throw new IllegalArgumentException("each text needs a name of its own, but two are named " + name);
+            throw new IllegalArgumentException("each text needs a unique name, but two are named " + name);
         }
         return with(v -> v.parts = Lists.with(v.parts, new DefinitionText.Part(name, text)));
     }

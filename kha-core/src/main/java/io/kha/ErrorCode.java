@@ -18,9 +18,9 @@ public final class ErrorCode implements Serializable {
 
     /** A host cannot be reached, or the connection broke. */
     public static final ErrorCode HOST_UNREACHABLE = code("host-unreachable", true);
-    /** A host's key is unknown or has changed. */
+    /** A host's SSH host key is unknown or has changed. */
     public static final ErrorCode HOST_KEY = code("host-key", false);
-    /** A host rejected the user, the key or the password. */
+    /** A host rejected the SSH user, the key or the password. */
     public static final ErrorCode AUTHENTICATION_FAILED = code("authentication-failed", false);
     /** A host did not answer in time. The running operation may have taken effect. */
     public static final ErrorCode HOST_TIMEOUT = code("host-timeout", true);
@@ -28,7 +28,7 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode HOST_REFUSED = code("host-refused", false);
     /** Another run holds the lock. */
     public static final ErrorCode LOCKED = code("locked", true);
-    /** Another run has taken a host over from this one. */
+    /** Another run has taken over the lock that this run held on a host. */
     public static final ErrorCode TAKEN_OVER = code("taken-over", false);
     /** An operation of an earlier run is still running on a host. */
     public static final ErrorCode HOST_BUSY = code("host-busy", true);
@@ -54,7 +54,7 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode LOCAL_IO = code("local-io", false);
     /** A library or binary on the machine that runs kha is missing or incompatible. */
     public static final ErrorCode MISSING_DEPENDENCY = code("missing-dependency", false);
-    /** kha does not do this with such a cluster. */
+    /** kha does not support this operation on this kind of cluster. */
     public static final ErrorCode UNSUPPORTED = code("unsupported", false);
     /** The snapshot, revision or object that was asked for does not exist. */
     public static final ErrorCode NOT_FOUND = code("not-found", false);
@@ -76,15 +76,15 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode UNFINISHED_WORK = code("unfinished-work", false);
     /** The change puts data, workloads or nodes at risk. */
     public static final ErrorCode UNSAFE_CHANGE = code("unsafe-change", false);
-    /** Versions do not fit together, or an upgrade would leave something behind. */
+    /** Versions are incompatible, or would be after an upgrade. */
     public static final ErrorCode VERSION_SKEW = code("version-skew", false);
-    /** A host is left out, because it is absent, unfit or out for repair. */
+    /** A host is left out, because it is unreachable, does not meet the requirements, or is out for repair. */
     public static final ErrorCode HOST_LEFT_OUT = code("host-left-out", false);
-    /** A host's operating system, disk, clock or software is not as the cluster needs it. */
+    /** A host's operating system, disk, clock or software does not meet the cluster's requirements. */
     public static final ErrorCode HOST_UNFIT = code("host-unfit", false);
     /** etcd has no quorum, or would lose it. */
     public static final ErrorCode ETCD_QUORUM = code("etcd-quorum", false);
-    /** A member of etcd is unhealthy, or etcd's data needs attention. */
+    /** An etcd member is unhealthy, or etcd's data needs attention. */
     public static final ErrorCode ETCD_PROBLEM = code("etcd-problem", false);
     /** A component of the control plane, or the endpoint in front of it, does not work. */
     public static final ErrorCode CONTROL_PLANE_PROBLEM = code("control-plane-problem", false);
@@ -92,7 +92,7 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode NODE_PROBLEM = code("node-problem", false);
     /** The network between hosts or pods, a port or DNS needs attention. */
     public static final ErrorCode NETWORK_PROBLEM = code("network-problem", false);
-    /** A certificate, CA or key is missing, does not fit, or expires. */
+    /** A certificate, CA or key is missing, does not match, has expired or expires soon. */
     public static final ErrorCode CERTIFICATE_PROBLEM = code("certificate-problem", false);
     /** A chart or manifest cannot be installed, or does not work. */
     public static final ErrorCode ADDON_PROBLEM = code("addon-problem", false);
@@ -100,7 +100,7 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode BACKUP_PROBLEM = code("backup-problem", false);
     /** The cluster differs from its definition. */
     public static final ErrorCode DRIFT = code("drift", false);
-    /** A PDB or a pod keeps a node from being drained. */
+    /** A PodDisruptionBudget or a pod keeps a node from being drained. */
     public static final ErrorCode DRAIN_BLOCKED = code("drain-blocked", false);
     /** A maintenance gate did not pass. */
     public static final ErrorCode GATE_FAILED = code("gate-failed", false);
@@ -118,9 +118,9 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode WINDOW_CLOSED = code("window-closed", true);
     /** Work has to wait for a later plan. */
     public static final ErrorCode POSTPONED = code("postponed", false);
-    /** A step or check that is not kha's refused, or found a problem. */
+    /** A custom step refused to run, or a custom check found a problem. */
     public static final ErrorCode CUSTOM = code("custom", false);
-    /** The error was not foreseen, or comes from a program or saved plan that gave no known code. */
+    /** The error is unexpected, or comes from a program or saved plan that gave no known code. */
     public static final ErrorCode UNKNOWN = code("unknown", false);
 
     private final String id;
@@ -151,7 +151,7 @@ public final class ErrorCode implements Serializable {
         return id;
     }
 
-    /** Whether the cause can pass by itself, so that the same call may succeed later. */
+    /** Whether the cause may be temporary, so that the same call may succeed later. */
     public boolean retryable() {
         return retryable;
     }

@@ -41,7 +41,7 @@ final class LossText {
             case Loss.OBJECT_DATA -> "values in " + Plan.counted(count, "object");
             case Loss.CHANGE_BY_HAND -> "changes by hand in " + Plan.counted(count, "place");
             case Loss.ADDON -> Plan.counted(count, "add-on");
-            case Loss.NETWORK -> "the pods' network";
+            case Loss.NETWORK -> "the pod network";
             case Loss.OBJECT -> Plan.counted(count, "object");
             case Loss.UNKNOWN -> "unknown pods on " + Plan.counted(count, "node");
             case Loss.UNEXPLAINED -> "whatever " + Plan.counted(count, "operation") + " may delete or overwrite";

@@ -72,7 +72,7 @@ public final class Metrics implements JsonDocument {
     public Metrics with(Plan drift) {
         if (!drift.cluster().name().equals(status.cluster())) {
             throw new IllegalArgumentException("the plan is for the cluster "
-                    + drift.cluster().name() + ", but the status is that of " + status.cluster());
+                    + drift.cluster().name() + ", but the status is for " + status.cluster());
         }
         return new Metrics(status, report, Optional.of(drift), simulated);
     }
@@ -110,8 +110,8 @@ public final class Metrics implements JsonDocument {
         boolean exists = Files.exists(given);
         var file = exists ? given.toRealPath() : given;
         if (exists && Files.size(file) > 0 && !isOwn(file)) {
-            throw ErrorCode.INVALID_CALL.exception(given + " does not have the metrics of " + status.cluster()
-                    + ", so kha leaves it as it is: give each cluster a file of its own");
+            throw ErrorCode.INVALID_CALL.exception(given + " does not contain the metrics of " + status.cluster()
+                    + ", so kha does not overwrite it: give each cluster a separate file");
         }
         var part = file.resolveSibling(".kha-metrics-" + UUID.randomUUID() + ".part");
         try {

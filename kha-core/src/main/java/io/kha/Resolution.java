@@ -59,7 +59,7 @@ final class Resolution {
                             what -> problems.add(Problem.error(
                                     host.name(),
                                     host.address() + " " + what,
-                                    "correct the name or its record, or give the host's address: "
+                                    "correct the name or its DNS record, or give the host's address: "
                                             + Remedy.HOST_ADDRESS.in(cluster, host))),
                             () -> addresses.put(host.address(), usable.get(0)));
         }
@@ -84,7 +84,7 @@ final class Resolution {
                 .orElseThrow(
                         () -> ErrorCode.INVALID_DEFINITION.exception(
                                 master.address()
-                                        + " does not resolve to the address of a host: correct the name or its record, or give the master's address"));
+                                        + " does not resolve to the address of a host: correct the name or its DNS record, or give the master's address"));
         var resolved = new Host(master.name(), address, master.port());
         return new Cluster(
                 entry.draft.withHosts(host -> resolved),

@@ -71,7 +71,7 @@ final class UpgradeStages {
                 && to.minor() > running.minor() + 1) { // a typo would go too far, with no way back
             throw ErrorCode.VERSION_SKEW.exception("Kubernetes " + to + " is newer than 1." + Release.NEWEST
                     + ", the newest version that this kha knows, and the cluster runs " + running
-                    + ": check the version; beyond 1." + Release.NEWEST + ", upgrade by one minor version at a time");
+                    + ". Check the version. Beyond 1." + Release.NEWEST + ", upgrade by one minor version at a time");
         }
         var versions = Lists.with(
                 IntStream.range(running.minor() + 1, to.minor())
@@ -130,7 +130,7 @@ final class UpgradeStages {
         } catch (InvalidClusterException e) {
             throw ErrorCode.VERSION_SKEW.exception(
                     "the upgrade goes through Kubernetes " + version
-                            + ", which the definition does not fit; upgrade first, and add these settings afterwards. "
+                            + ", which does not support some settings of the definition. Upgrade first, and add these settings afterwards. "
                             + e.getMessage(),
                     e);
         }

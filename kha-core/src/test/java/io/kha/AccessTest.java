@@ -135,7 +135,7 @@ class AccessTest {
         refused(Files.writeString(file, "name: prod\nmasters: [10.0.0.1]\n"), "is not a kubeconfig");
         refused(Files.writeString(file, "users: [{token: KEY\n"), "is not a kubeconfig");
         var lock = Files.createFile(folder.resolve("config.lock"));
-        refused(Files.writeString(file, ""), "another program is writing it");
+        refused(Files.writeString(file, ""), "another process is writing it");
         assertTrue(Files.exists(lock));
     }
 }

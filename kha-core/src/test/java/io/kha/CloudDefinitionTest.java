@@ -46,7 +46,7 @@ class CloudDefinitionTest {
                         .kubernetes("1.18.20")
                         .kubeadm(k -> k.kubeProxy(Map.of("mode", "ipvs"))),
                 "the bridge network does not replace kube-proxy",
-                "no kube-proxy that could take these fields",
+                "no kube-proxy to apply these fields to",
                 "kubeadm before 1.19");
         var warnings = PLAIN.with(
                         c -> c.serviceProxy(ServiceProxy.none()).network(Cni.manifest("10.244.0.0/16", MANIFEST)))

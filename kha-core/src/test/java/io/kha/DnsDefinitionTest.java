@@ -60,7 +60,7 @@ class DnsDefinitionTest {
                         .zone("empty.example")),
                 "cannot have 0 pods",
                 "needs more memory than 300m",
-                "\"gpu\" is no resource",
+                "\"gpu\" is not a resource",
                 "\"1GB\" is not an amount of memory",
                 "the request 2 is above the limit 1500m",
                 "\"dns.example\" is not the address",

@@ -62,9 +62,9 @@ class FilesDefinitionTest {
             audiences: [a] | audiences: [a, b] | MatchAny
             audiences: [a] | audience: [a] | knows no field "audience"
             audiences: [a] | audiences: [a], certificateAuthority: /etc/ca.crt | not its path
-            audiences: [a] | audiences: [a], discoveryURL: 'https://a.example.org/' | also the issuer's
+            audiences: [a] | audiences: [a], discoveryURL: 'https://a.example.org/' | the same as the issuer's
             , prefix: '' | `` | the claim has no prefix
-            claim: sub | expression: claims.sub | takes no prefix
+            claim: sub | expression: claims.sub | cannot have a prefix
             username | groups | either a claim or an expression
             v1beta1 | v1 | does not read the apiVersion
             jwt: | anonymous: {enabled: false}, jwt: | three paths
@@ -88,9 +88,9 @@ class FilesDefinitionTest {
         refused(
                 "1.34.3",
                 k -> k.authenticationConfig(AUTHENTICATION.replace(ISSUER, ISSUER + ", " + ISSUER)),
-                "comes twice");
-        refused("1.34.3", k -> k.authenticationConfig(AUTHENTICATION).oidc(OIDC), "beside kubeadm.oidc");
-        refused("1.34.3", k -> k.oidc(OIDC.clientId("")), "the client is missing");
+                "is listed twice");
+        refused("1.34.3", k -> k.authenticationConfig(AUTHENTICATION).oidc(OIDC), "together with kubeadm.oidc");
+        refused("1.34.3", k -> k.oidc(OIDC.clientId("")), "the OIDC client ID is missing");
         refused("1.34.3", k -> k.oidc(OIDC).extraArgs(APISERVER, Map.of("oidc-client-id", "a")), "also has the flag");
         var closed = Kubeadm.of(k -> k.extraArgs(APISERVER, Map.of("anonymous-auth", "false")));
         refused("1.34.3", k -> closed, "{path: /livez}");

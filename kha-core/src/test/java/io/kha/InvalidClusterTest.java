@@ -130,7 +130,7 @@ class InvalidClusterTest {
                 say(c -> c.workers("::ffff:a00:4"), "workers[0]: \"::ffff:a00:4\" is an IPv4 address in IPv6 form"),
                 say(c -> c.workers("0.0.0.0"), "workers[0]: \"0.0.0.0\" cannot be the address of a host"),
                 say(c -> c.workers("224.0.0.18"), "workers[0]: \"224.0.0.18\" cannot be the address of a host"),
-                say(c -> c.workers("fd00::4"), "workers[0]: fd00::4 is not of the same family as 10.0.0.1"),
+                say(c -> c.workers("fd00::4"), "workers[0]: fd00::4 is not of the same IP family as 10.0.0.1"),
                 say(
                         c -> c.endpoint(Endpoint.vip("10.0.0.10/16")).workers("10.0.0.255", "10.0.255.255"),
                         "workers[1]: 10.0.255.255 cannot be a host address in 10.0.0.0/16, the network of ip-10-0-0-1"),
@@ -271,7 +271,7 @@ class InvalidClusterTest {
                 say(
                         c -> c.programs(Programs.apt(a -> a.version("1.36.2-1.1"))),
                         "programs.key: no key is given to verify the packages of pkgs.k8s.io"),
-                say(c -> c.programs(Programs.folder(Path.of("no/such"))), "programs: \"no/such\" is not a folder"),
+                say(c -> c.programs(Programs.folder(Path.of("no/such"))), "programs: \"no/such\" is not a directory"),
                 say(
                         c -> c.programs(
                                 Programs.archive(Path.of("no/such.tar.gz")).cni(Path.of("no/cni"))),
@@ -296,8 +296,7 @@ class InvalidClusterTest {
                 say(
                         c -> c.programs(Programs.apt(
                                 a -> a.uri("https://mirror.example.org/").version("1.37.0-1.1"))),
-                        "programs.version: \"1.37.0-1.1\" is not a package version of Kubernetes 1.36.2:"
-                                + " one of them is the kubelet, which must not be newer than the API"),
+                        "programs.version: \"1.37.0-1.1\" is not a package version of Kubernetes 1.36.2: one of the packages is the kubelet, which must not be newer than the API"),
                 say(
                         c -> c.programs(Programs.apt(
                                 a -> a.uri("https://mirror.example.org/").version("1.36.20-1.1"))),
@@ -318,7 +317,7 @@ class InvalidClusterTest {
                 say(
                         c -> c.kubernetes("1.20.2").images(i -> i.mirror("docker.io", "https://a.example.org/hub")
                                 .mirror("quay.io", "https://a.example.org")),
-                        "images.mirror: Docker takes no mirror with a path: https://a.example.org/hub",
+                        "images.mirror: Docker does not support a mirror with a path: https://a.example.org/hub",
                         "images.mirror: Docker has mirrors only for docker.io, not for quay.io"),
                 say(
                         c -> c.kubeadm(k -> k.kubectlUsers("ops", "-x")),
@@ -346,7 +345,7 @@ class InvalidClusterTest {
                         "pki.clusterCa: no such file: no/ca.crt"),
                 say(
                         c -> c.pki(p -> p.leafValidity(Duration.ofDays(20))),
-                        "pki.renewBefore: certificates are valid for 20 days, but renewal is set to 30 days before their end"),
+                        "pki.renewBefore: certificates are valid for 20 days, but renewal is set to 30 days before they expire"),
                 say(
                         c -> c.pki(p -> p.caValidity(Duration.ofDays(90))),
                         "pki.leafValidity: certificates would be valid for longer than their CA"),
@@ -392,7 +391,7 @@ class InvalidClusterTest {
                   - kubernetes: no version is set: set a version, for example .kubernetes("1.36.2")
                   - masters: etcd with two members loses its quorum whenever one restarts: add or remove a member, \
                 or run etcd on other hosts: .etcd(Etcd.external(a, b, c))
-                  - endpoint: several masters need a common address: set an endpoint, for example \
+                  - endpoint: several masters need a common address for the Kubernetes API: set an endpoint, for example \
                 .endpoint(Endpoint.vip("10.0.0.10")), or in a cloud Endpoint.nodeProxy()
                   - network: no pod network is set: set a network, for example .network(Cni.flannel("10.244.0.0/16"))""", e.getMessage());
         assertEquals(4, e.problems().size());
@@ -410,7 +409,7 @@ class InvalidClusterTest {
         return Stream.of(
                 say(
                         c -> c.endpoint(Endpoint.existing("10.0.0.1", 6443)),
-                        "endpoint: 10.0.0.1 is the address of ip-10-0-0-1, so the API fails with that master"),
+                        "endpoint: 10.0.0.1 is the address of ip-10-0-0-1, so the API is unavailable when that master fails"),
                 say(
                         c -> c.endpoint(Endpoint.vip("10.0.1.10").on("eth0")),
                         "endpoint: 10.0.1.10 is not in the same /24 as ip-10-0-0-1 at 10.0.0.1, and a VIP works only in the"

@@ -130,7 +130,7 @@ class NamedNetworkTest {
             cilium: 1.19.6, secretValue: {k8sServiceHost: {env: PATH}} | serviceProxy: none | a secret value would replace k8sServiceHost
             cilium: 1.20                                           | | "1.20" is not a release of cilium
             cilium: 3.32.1                                         | | "3.32.1" is not a release of cilium
-            cilium: 1.19.6, values: {ipam.mode: kubernetes}        | | Helm takes "ipam.mode" as one key
+            cilium: 1.19.6, values: {ipam.mode: kubernetes}        | | Helm reads "ipam.mode" as one key
             canal: 3.32.1                                          | | {manifest: canal.yaml, podSubnet: ...}
             calico: 3.32.1, values: {installation: {calicoNetwork: {ipPools: [{encapsulation: VXLAN}]}}} | | Calico's key for it is cidr
             cilium: 1.16.4                                         | | from 1.18.0 on

@@ -95,7 +95,7 @@ class RemediesTest {
     @Test
     void aTimeoutOfMinutesIsNamedInMinutes() {
         assertEquals(
-                "kubeadm cannot wait 600 minutes",
+                "kubeadm's timeout cannot be 600 minutes",
                 problems(with("kubeadm: {timeout: 600m}")).get(0).what());
     }
 

@@ -69,14 +69,14 @@ class SshLoginTest {
             ssh: {password: hunter2} | give passwords to Ssh
             ssh: {jump: "ops:hunter2@gate"} | ssh.jump: this is not a jump host
             ssh: {key: "-----BEGIN PRIVATE KEY----- hunter2"} | the path of its file
-            ssh: {key: LS0tLS1CRUdJTihunter2} | a private key itself
+            ssh: {key: LS0tLS1CRUdJTihunter2} | the content of a private key
             ssh: {address: 203.0.113.1} | under ssh of a host
             pools: [{name: a, hosts: [10.0.0.21], ssh: {config: a}}] | at the top level
             workers: [{address: 10.0.0.21, ssh: {port: 0}}] | workers[0].ssh.port: 0 is not a port
             workers: [{address: 10.0.0.21, ssh: {address: "a:22"}}] | without a user, a port
             workers: [{address: "10.0.0.[21:22]", ssh: {address: a}}] | at the same address and port
             workers: [{address: w, ssh: {port: 1}}];pools: [{name: a, hosts: [{address: w, ssh: {port: 2}}]}] | two different logins
-            workers: [{name: v, address: w, ssh: {port: 1}}];pools: [{name: a, hosts: [{address: w, ssh: {port: 2}}]}] | has another
+            workers: [{name: v, address: w, ssh: {port: 1}}];pools: [{name: a, hosts: [{address: w, ssh: {port: 2}}]}] | already has SSH settings
             """)
     void aMistakeIsNamed_andNoSecretRepeated(String lines, String words) {
         var said = assertThrows(InvalidClusterException.class, () -> Definition.parse(BASE + lines.replace(';', '\n')))

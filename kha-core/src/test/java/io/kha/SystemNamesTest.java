@@ -84,7 +84,7 @@ class SystemNamesTest {
                 "needs the value 1",
                 s -> s.sysctl(Map.of("vm.overcommit_memory", "2")));
         refused(".sysctl.net.nf_conntrack_max", "kube-proxy", s -> s.sysctl(Map.of("net.nf_conntrack_max", "9")));
-        refused(".rhelPackages[0]", "kha chooses", s -> s.rhelPackages("kubelet"));
+        refused(".rhelPackages[0]", "kha manages", s -> s.rhelPackages("kubelet"));
         refused(".packages[0]", "without rules", s -> s.packages("firewalld"));
         refused(".services[0]", "kha starts", s -> s.services("containerd"));
         refused("", "a pool cannot", OperatingSystem::firewallOff);
@@ -95,7 +95,7 @@ class SystemNamesTest {
         for (var unit : List.of("reboot.target", "kexec.target", "rescue", "emergency.target", "systemd-poweroff")) {
             refused(".services[0]", "out of service", s -> s.services(unit));
         }
-        refused(".packages[0]", "kha chooses", s -> s.packages("runc"));
+        refused(".packages[0]", "kha manages", s -> s.packages("runc"));
         for (var unit : List.of("keepalived", "nginx.service", "etcd")) {
             var all =
                     assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.system(s -> s.services(unit))));

@@ -151,7 +151,7 @@ class KeptHostsTest {
         kha(0, "verify");
         define(ONE_MASTER + pool.formatted("") + "leaving: [10.0.0.22]");
         kha(0, "simulate --off 10.0.0.22");
-        kha(0, "apply --confirm prod", "neither drained nor reset", "a leaving host is in no pool");
+        kha(0, "apply --confirm prod", "neither drained nor reset", "a leaving host belongs to no pool");
     }
 
     @Tag("slow")

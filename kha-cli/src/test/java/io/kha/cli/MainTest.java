@@ -300,7 +300,7 @@ class MainTest {
         assertEquals(mode, Files.getPosixFilePermissions(folder.resolve("kha.prom")));
 
         Files.writeString(folder.resolve("stage.yaml"), ONE_MASTER.replace("prod", "stage"));
-        kha(1, "metrics -f ./stage.yaml --out ./kha.prom").says("does not have the metrics of stage");
+        kha(1, "metrics -f ./stage.yaml --out ./kha.prom").says("does not contain the metrics of stage");
         kha(1, "metrics --out ./cluster.yaml");
         assertEquals(ONE_MASTER, Files.readString(folder.resolve("cluster.yaml")));
         try (var files = Files.list(folder)) {
@@ -516,7 +516,7 @@ class MainTest {
                       proxy: {url: "http://127.0.0.1:%1$d", user: ada, password: {file: password}}
                     """.formatted(proxy.getAddress().getPort()));
             Files.writeString(folder.resolve("password"), "forgotten\n");
-            var refused = kha(1, "plan --cache ./cache").says("the proxy refuses the login");
+            var refused = kha(1, "plan --cache ./cache").says("the proxy rejects the credentials");
             assertFalse(refused.toString().contains("forgotten"));
             Files.writeString(folder.resolve("password"), "p@ss: w%rd\n");
             kha(1, "plan --cache ./password").says("cannot store", "name another one with --cache");

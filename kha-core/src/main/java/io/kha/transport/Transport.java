@@ -36,7 +36,7 @@ public interface Transport extends AutoCloseable {
             throw new TransportException(
                     TransportException.Kind.REFUSED,
                     host.name(),
-                    "the definition has a login, which this transport would ignore: let it pass the cluster on when it connects, or remove ssh from the definition");
+                    "the definition has SSH settings, which this transport would ignore: let it pass the cluster on when it connects, or remove ssh from the definition");
         }
         return connect(host);
     }

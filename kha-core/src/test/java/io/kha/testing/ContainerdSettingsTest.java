@@ -364,8 +364,8 @@ class ContainerdSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "data, a, /a, a, is not the path of a folder",
-        "/da\"ta, a, /a, a, is not the path of a folder",
+        "data, a, /a, a, is not the path of a directory",
+        "/da\"ta, a, /a, a, is not the path of a directory",
         "/data/, a, /a, a, ends in a slash",
         "/run/containerd, a, /a, a, cannot keep its data",
         "/data, runc, /a, runc, cannot be the name",

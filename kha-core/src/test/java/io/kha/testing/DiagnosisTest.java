@@ -204,7 +204,7 @@ class DiagnosisTest {
         var file = folder.resolve("tickets/diagnosis.zip");
         try (var kha = Kha.over(lab.fleet)) {
             assertEquals(
-                    file + " cannot be written, because there is no folder " + file.getParent()
+                    file + " cannot be written, because there is no directory " + file.getParent()
                             + ": create it, or give another path",
                     assertThrows(KhaException.class, () -> kha.diagnose(SMALL, file))
                             .getMessage());

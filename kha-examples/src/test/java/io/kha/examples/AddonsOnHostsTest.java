@@ -88,7 +88,7 @@ class AddonsOnHostsTest extends WithAddons {
         assertEquals("LEVEL", field("failed", "deployment/shop", ENV));
 
         var immutable = with(shop("failed", "{debug: true, size: 2Gi}"));
-        says(failed(immutable), "failed/StatefulSet/db would get other values in spec");
+        says(failed(immutable), "failed/StatefulSet/db would get new values in spec");
         says(shown(immutable).errors(), "--cascade=orphan");
         assertEquals("LEVEL", field("failed", "deployment/shop", ENV), "Helm has not run");
 
@@ -135,7 +135,7 @@ class AddonsOnHostsTest extends WithAddons {
         assertEquals("2", field("applied", "job/setup", ".spec.template.metadata.labels.version"));
 
         var larger = with(Manifests.of("applied", manifest("applied", "{size: 2Gi}")));
-        says(shown(larger).errors(), "StatefulSet applied/db would get other values in spec");
+        says(shown(larger).errors(), "StatefulSet applied/db would get new values in spec");
         become(with());
     }
 
@@ -176,7 +176,7 @@ class AddonsOnHostsTest extends WithAddons {
         var first = Files.readString(folder.resolve("operator/crds/widgets.yaml"));
         var version = first.substring(first.indexOf("    - name: v1")).replace("name: v1", "name: v2");
         write("operator/crds/widgets.yaml", first.replace("name: v1", "name: v2"));
-        says(failed(with(chart)), "the CRD widgets.operator.example.org cannot become the chart's");
+        says(failed(with(chart)), "the CRD widgets.operator.example.org cannot be updated from the chart's");
         write("operator/crds/widgets.yaml", first + version.replace("storage: true", "storage: false"));
         var widget = folder.resolve("operator/templates/widget.yaml");
         Files.writeString(widget, Files.readString(widget).replace("/v1", "/v2"));
@@ -292,7 +292,7 @@ class AddonsOnHostsTest extends WithAddons {
                 .wait(false);
         kha.apply(shown(with(chart, late))).orThrow();
         assertTrue(kha.plan(with(chart, late)).isUpToDate());
-        says(kha.verify(with(chart, late)).findings(), "the add-on late does not serve");
+        says(kha.verify(with(chart, late)).findings(), "the add-on late is not ready");
         assertEquals("", field("default", "namespace/agent", label));
         assertEquals("late", field("late", "daemonsets", ".items[*].metadata.name"));
         become(with().with(c -> c.addons(with().addons().purge("late"))));

@@ -97,7 +97,7 @@ class ManifestsAndDnsTest extends OnTheLab {
         var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(broken), Progress.console()));
         System.out.println(failed);
         says(failed, "pod web-");
-        says(kha.verify(broken).findings(), "the add-on shop does not serve");
+        says(kha.verify(broken).findings(), "the add-on shop is not ready");
 
         Files.writeString(folder.resolve("a-web.yaml"), WEB.replace("replicas: 1", "replicas: 2"));
         var changed = defined(lab, Addons.of(Manifests.of("shop", folder).timeout(Duration.ofMinutes(2))));

@@ -50,7 +50,7 @@ record OutsideAuthority(Path folder) {
         var said =
                 assertThrows(InvalidClusterException.class, () -> of(cluster)).getMessage();
         assertTrue(
-                said.contains("cluster/ca.crt: the certificate is no authority's")
+                said.contains("cluster/ca.crt: the certificate is not a CA certificate")
                         && said.contains("etcd/ca.crt: the certificate expired"),
                 said);
         sh("mv etcd.good etcd/ca.crt; mv cluster.good cluster/ca.crt");

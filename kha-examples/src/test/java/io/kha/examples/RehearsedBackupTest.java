@@ -127,7 +127,7 @@ class RehearsedBackupTest extends OnTheLab {
     void withoutItsKey_itFails() throws IOException {
         var before = state();
         Files.writeString(home.resolve("keyless.yaml"), Definition.toYaml(cluster));
-        run(2, REHEARSE + " -f keyless.yaml", "lacks a key", "secrets cannot be read");
+        run(2, REHEARSE + " -f keyless.yaml", "lacks an encryption key", "secrets cannot be read");
         assertEquals(before, state());
     }
 

@@ -267,7 +267,7 @@ class RolloutTest extends OnTheLab {
     void aCrashHasTheLastLines_andAQuotaIsNamed() {
         var crash = failure(
                 () -> Application.deploy(client.api(), FAILING.formatted("crash", 9, "echo no database >&2; exit 3")));
-        assertTrue(crash.contains("the container job ended with exit status 3\n    no database"), crash);
+        assertTrue(crash.contains("the container job failed with exit status 3\n    no database"), crash);
         var quota = failure(() -> Application.deploy(client.api(), FAILING.formatted("quota", 1, "sleep 1000")));
         assertTrue(quota.contains("the pods cannot be created\n") && quota.contains("exceeded quota: small"), quota);
     }

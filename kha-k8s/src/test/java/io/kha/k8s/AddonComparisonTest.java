@@ -91,7 +91,7 @@ class AddonComparisonTest extends WithSnapshots {
         var changed = with(shop.values("a: z"), Manifests.of("map", MAP.formatted("map", "z")));
         var plan = Converged.to(kha, changed);
         assertEquals(2, plan.destroys().size(), plan::diff);
-        plan.destroys().forEach(loss -> says("the change by hand of data.level is taken back", loss));
+        plan.destroys().forEach(loss -> says("the manual change of data.level is reverted", loss));
     }
 
     @Test
@@ -105,7 +105,7 @@ class AddonComparisonTest extends WithSnapshots {
         patch(SPACE + "configmaps/map", "{data: {level: null}}");
         var wider = with(Manifests.of("map", MAP.formatted("map", "y', b: 'new")));
         says(
-                "the change by hand of data.level is taken back",
+                "the manual change of data.level is reverted",
                 Converged.to(kha, wider).destroys());
 
         Converged.to(kha, cluster);
@@ -159,7 +159,7 @@ class AddonComparisonTest extends WithSnapshots {
                 "{spec: {template: {spec: {containers: [{name: app, image: 'app:1', env: [{name: A, value: a}]}]}}}}");
         var next = web.formatted(variables).replace("app:1", "app:2");
         says(
-                "by hand of spec.template.spec.containers[app].env[B] is",
+                "manual change of spec.template.spec.containers[app].env[B] is",
                 Converged.to(kha, with(Manifests.of("web", next))).destroys());
     }
 
@@ -170,7 +170,7 @@ class AddonComparisonTest extends WithSnapshots {
         apply(kha.plan(with(Manifests.of("map", map.formatted("x")))));
         patch(SPACE + "configmaps/map", "{data: {debug: null}}");
         says(
-                "by hand of data.debug is",
+                "manual change of data.debug is",
                 Converged.to(kha, with(Manifests.of("map", map.formatted("z")))).destroys());
     }
 
@@ -185,7 +185,7 @@ class AddonComparisonTest extends WithSnapshots {
                 "/apis/apps/v1/namespaces/default/daemonsets/shop",
                 "{spec: {template: {spec: {containers: [{name: app, image: 'app:z'}]}}}}");
         var losses = Converged.to(kha, with(shop)).destroys();
-        says("by hand of data.level is", losses);
+        says("manual change of data.level is", losses);
         says("containers[side]", losses);
     }
 
@@ -281,7 +281,7 @@ class AddonComparisonTest extends WithSnapshots {
                 crd,
                 "{spec: {versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}}");
         says(
-                "the change by hand of spec.versions is taken back",
+                "the manual change of spec.versions is reverted",
                 kha.plan(with(shop)).destroys());
     }
 

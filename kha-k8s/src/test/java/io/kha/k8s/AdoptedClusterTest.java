@@ -133,7 +133,7 @@ class AdoptedClusterTest {
                 "the cluster's masters are",
                 "has no worker");
         host(4).write("/etc/kubernetes/pki/ca.crt", host(0).text("/etc/kubernetes/pki/etcd/ca.crt"));
-        says(kha.plan(found).errors(), "another CA");
+        says(kha.plan(found).errors(), "a different CA");
     }
 
     @Test

@@ -79,9 +79,9 @@ public class ApplicationTest {
         assertEquals("Deployment shop/web", shop.toString());
         assertEquals(
                 List.of(
-                        "web: strategy set: a pod goes when another one is ready (maxUnavailable 0)",
+                        "web: strategy set: an old pod stops only when a new one is ready (maxUnavailable 0)",
                         "web: readinessProbe set: the container web accepts connections on port 8080",
-                        "web: preStop set: the container web answers for 5 more seconds when its pod ends",
+                        "web: preStop set: the container web answers for 5 more seconds when its pod terminates",
                         "web: the container log has neither a readinessProbe nor ports, so a new pod counts as ready before"
                                 + " it answers: add a readinessProbe",
                         "the Service web has no pods: none has the labels {app=wbe}"),
@@ -107,7 +107,7 @@ public class ApplicationTest {
         var wrong = "{apiVersion: apps/v1, kind: Gizmo, metadata: {name: x}}";
         var e = assertThrows(KhaException.class, () -> Application.deploy(api, WEB + "---\n" + wrong));
         assertEquals(
-                "the cluster has no Gizmo of apps/v1: install what defines this kind, or take it out of the manifest",
+                "the cluster has no Gizmo of apps/v1: install the CRD of this kind, or remove the object from the manifest",
                 e.getMessage());
         e = assertThrows(KhaException.class, () -> Application.named(api, "shop", "web"));
         assertEquals("the cluster has no Deployment shop/web", e.getMessage());

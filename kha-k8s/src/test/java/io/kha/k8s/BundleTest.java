@@ -259,7 +259,7 @@ class BundleTest {
 
         manifests.close();
         Files.delete(file(cluster));
-        fails(() -> Definition.parse(yaml), "cannot download", "does not exist, so kha has asked the URLs");
+        fails(() -> Definition.parse(yaml), "cannot download", "does not exist, so kha tried to download");
     }
 
     @Tag("slow")
@@ -294,7 +294,7 @@ class BundleTest {
                 "is not the name of an image",
                 "is not a file");
         fails(() -> Bundle.write(cluster, helm), "exists");
-        fails(() -> Bundle.write(cluster, folder.resolve("no/bundle")), "there is no folder");
+        fails(() -> Bundle.write(cluster, folder.resolve("no/bundle")), "there is no directory");
         assertThrows(
                 InterruptedRunException.class,
                 () -> Bundle.write(
@@ -426,7 +426,7 @@ class BundleTest {
         assertTrue(
                 report.found()
                         .containsAll(List.of(
-                                "kubelet 1.33.90 for arm64, by its checksum file alone",
+                                "kubelet 1.33.90 for arm64, verified only by its checksum file",
                                 "etcd 3.5.33 for amd64, with the pinned digest",
                                 "manifest " + manifest("probe").source(),
                                 "chart " + chart("shop").repository() + "/shop 1.0.0",
@@ -456,9 +456,9 @@ class BundleTest {
         var cluster = cluster("1.33.90");
         var report = Bundle.probe(cluster, o -> o.withoutImage("*"));
         Stream.of(
-                        "has no program host-local, portmap",
-                        "has no program bin/containerd-shim-runc-v2, bin/ctr",
-                        "kubelet has a program for aarch64, not for x86_64",
+                        "has no binary host-local, portmap",
+                        "has no binary bin/containerd-shim-runc-v2, bin/ctr",
+                        "kubelet contains a binary for aarch64, not for x86_64",
                         "amd64/kubectl")
                 .forEach(words -> assertTrue(report.failures().toString().contains(words), report::toString));
         assertEquals(4, report.failures().size(), report::toString);
@@ -490,7 +490,7 @@ class BundleTest {
         var report = Bundle.probe(
                 cluster, o -> o.helm(helm).withoutImage(image("k8s/*")).image(image("missing:1"), image("there:1")));
         assertEquals(2, report.failures().size(), report::toString);
-        Stream.of("chart \"gone\" not found", "it has no such image", "image " + image("there:1, "))
+        Stream.of("chart \"gone\" not found", "the registry has no such image", "image " + image("there:1, "))
                 .forEach(words -> assertTrue(report.toString().contains(words), report::toString));
     }
 

@@ -215,14 +215,14 @@ class ChartUpgradesTest extends WithSnapshots {
 
         fleet.ask("PATCH", CRD + "/status", "application/merge-patch+json", "{status: {storedVersions: [v1]}}");
         var newer = Manifests.of("kinds", crd("first", "length").replace("name: v1", "name: v2"));
-        says("it lacks v1", kha.plan(with(newer)).errors());
+        says("the new CRD lacks the version v1", kha.plan(with(newer)).errors());
     }
 
     @Test
     void anImmutableFieldMayChangeIfAHookRunsFirst() throws IOException {
         apply(kha.plan(with(chart("shop", "templates/web.yaml", DEPLOYMENT))));
         var wanted = with(chart("shop", "templates/web.yaml", DEPLOYMENT.replace("one", "two")));
-        says("Kubernetes does not let these change", kha.apply(kha.plan(wanted)));
+        says("these fields are immutable", kha.apply(kha.plan(wanted)));
 
         var hook = DEPLOYMENT.replace("name: web", "name: web, annotations: {helm.sh/hook: pre-upgrade}");
         var shop = chart("shop", "templates/hook.yaml", hook);

@@ -487,7 +487,7 @@ class ChartsTest extends WithSnapshots {
         var both = with(stuck, Chart.of("next", "https://charts.example.org", "next", "1.2.3"));
         var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(both)));
         says("shop/Deployment/shop: availableReplicas is 0 of 1; the pod", failed);
-        says("has no node", failed);
+        says("is not scheduled", failed);
         var findings = kha.verify(both).findings();
         says("the chart shop: shop/Deployment/shop", findings);
         says("the chart next: the release is not installed", findings);

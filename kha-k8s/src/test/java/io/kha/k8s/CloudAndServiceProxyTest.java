@@ -215,7 +215,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         apply(kha.plan(cluster));
         assertTrue(kha.plan(cluster).isUpToDate());
         var findings = kha.verify(cluster).findings();
-        says("install the cloud's controller", findings);
+        says("install the cloud controller manager", findings);
         assertTrue(findings.stream().allMatch(finding -> finding.check().equals("cloud/nodes")), findings::toString);
         var warnings = kha.resetHosts(cluster, "ip-10-0-0-6").problems().toString();
         assertFalse(warnings.contains("kubectl taint"), warnings);

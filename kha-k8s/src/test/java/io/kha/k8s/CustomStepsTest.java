@@ -236,7 +236,7 @@ class CustomStepsTest {
                 Op.Exec.of(Duration.ofSeconds(5), "cp", CA, "/etc"));
         var ifThere = Placement.onApi(
                 namespace(seen -> !seen.api("/api/v1/namespaces/default").found()));
-        var bound = List.of("override Step.bound, and return the most that the step may do");
+        var bound = List.of("override Step.bound, and return every operation that the step may run");
 
         assertEquals(bound, remedies(SMALL, Recipe.standard().after("kubeadm/init", copy, Cluster::masters)));
         assertEquals(bound, remedies(SMALL, Recipe.standard().after("dns/spread", ifThere)));

@@ -137,13 +137,13 @@ class DeepVerificationTest {
                     return false;
                 },
                 Fault.silence());
-        says("were not tried from this node", finds("deep/logs w1", "deep/exec w1"));
+        says("were not fully tested from this node", finds("deep/logs w1", "deep/exec w1"));
     }
 
     @Test
     void aNodeThatIsOffIsNotPassedInSilence() {
         fleet.crash(fleet.host("w1"));
-        says("nothing was tried on this node: it does not answer", finds("deep/pods w1"));
+        says("the node was not tested: it does not answer", finds("deep/pods w1"));
     }
 
     @Test
@@ -247,7 +247,7 @@ class DeepVerificationTest {
     @Test
     void aLaterRunRemovesWhatAnEarlierOneLeft() {
         fleet.failAlways(point -> point.op() != null && point.op().describe().startsWith("DELETE"), Fault.lostBefore());
-        says("WARNING deep/cleanup: kha's objects may still be there", kha.verifyDeeply(cluster));
+        says("WARNING deep/cleanup: kha's test objects may still exist", kha.verifyDeeply(cluster));
         assertEquals(5, objects(fleet).size());
         fleet.clearFailures();
         fleet.advance(Duration.ofMinutes(2));

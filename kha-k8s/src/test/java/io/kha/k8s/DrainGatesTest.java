@@ -197,7 +197,7 @@ class DrainGatesTest {
                 kha.plan(updated(
                         m -> m.beforeDrain(Gate.job(JOB.formatted("gpu: large")).timeout(BRIEF)))),
                 "the Job default/storage-kha-",
-                "has not ended");
+                "has not finished");
         drained();
         var job = Gate.job(JOB.formatted(""));
         Converged.to(kha, updated(m -> m.maxUnavailable(2).beforeDrain(job).afterReturn(job)));

@@ -302,7 +302,7 @@ class ExistingEtcdTest {
         Built.withoutHistory(fleet);
         var manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
         host(1).write(manifest, host(1).text(manifest).replace("10.0.0.5:", "10.0.0.8:"));
-        says(assertThrows(KhaException.class, () -> kha.adopt(HOSTS.get(0))), "other members of etcd");
+        says(assertThrows(KhaException.class, () -> kha.adopt(HOSTS.get(0))), "etcd endpoints differ");
     }
 
     @Test
@@ -330,7 +330,7 @@ class ExistingEtcdTest {
                 "listed twice",
                 "0 is not a port",
                 "caFile",
-                "has no certificate",
+                "no CA certificate is given",
                 "does not match",
                 "no effect",
                 "needs kubeadm",

@@ -297,8 +297,8 @@ class GivenNetworksTest {
         built(ONE);
         says(
                 networkLosses(kha.plan(with(Cni.manifest(PODS, DAEMON_SET.replace("calico-node", "antrea"))))),
-                "runs the network calico");
+                "runs the CNI plugin calico");
         var chart = Chart.of("antrea", "https://charts.example.org", "antrea", "2.4.0");
-        says(networkLosses(kha.plan(with(Cni.chart(PODS, chart)))), "the cluster runs the network");
+        says(networkLosses(kha.plan(with(Cni.chart(PODS, chart)))), "the cluster already runs the CNI plugin");
     }
 }

@@ -230,7 +230,7 @@ class HistoryTest extends WithSeededHosts {
                         .filter(Event.Warned.class::isInstance)
                         .map(Event::host)
                         .toList());
-        assertTrue(events.toString().contains("may know of later applies"), events::toString);
+        assertTrue(events.toString().contains("may have newer history entries"), events::toString);
     }
 
     @Test
@@ -295,7 +295,7 @@ class HistoryTest extends WithSeededHosts {
         kha.apply(kha.plan(cluster.with(c -> c.system(s -> s.file("/etc/own.key", key)))))
                 .orThrow();
         var refused = assertThrows(KhaException.class, () -> kha.adopt(m1));
-        assertTrue(refused.getMessage().contains("take it from the cluster's history"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("get that definition from the cluster's history"), refused::getMessage);
     }
 
     @Test

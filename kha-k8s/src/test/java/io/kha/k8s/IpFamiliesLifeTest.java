@@ -133,7 +133,7 @@ class IpFamiliesLifeTest {
                                     KhaException.class,
                                     () -> kha.adopt(made.masters().get(0)))
                             .getMessage(),
-                    "needs one of each family",
+                    "needs one of each IP family",
                     "node-ip=IPV6,IPV4");
         }
     }

@@ -134,7 +134,7 @@ class ManifestLossesTest {
     void overwritingSomebodysSecretIsALoss_andItIsGivenBack() {
         send("POST", CORE + "secrets", "{kind: Secret, metadata: {name: app}, data: {password: cmVhbA==}}");
         var taking = apply(SECRET.formatted("password: changeme, extra: more"));
-        says(taking.diff(), "Secret app was not kha's and is taken over, and overwrites 1 key that somebody else");
+        says(taking.diff(), "Secret app was not managed by kha and is taken over, and overwrites 1 key that somebody else");
         assertEquals(List.of("object-data default/Secret/app"), lost(taking));
 
         assertEquals(List.of("object-data default/Secret/app"), lost(Converged.to(kha, PLAIN)));
@@ -173,7 +173,7 @@ class ManifestLossesTest {
         noted("app ConfigMap " + COREFILE);
         var before = data(COREFILE);
         var plan = Converged.to(kha, PLAIN);
-        says(plan.diff(), "because they were there before kha or are Helm's: ConfigMap kube-system/coredns");
+        says(plan.diff(), "because they existed before kha managed them or belong to Helm: ConfigMap kube-system/coredns");
         assertEquals(List.of(), lost(plan));
         assertEquals(before, data(COREFILE));
     }
@@ -289,7 +289,7 @@ class ManifestLossesTest {
         apply(MAP.formatted("a: z"), JOB.formatted(1));
         assertFalse(exists(JOBS + "migrate"));
         apply(MAP.formatted("a: z"), JOB.formatted(2));
-        says(apply(MAP.formatted("a: z"), JOB.formatted(3)).diff(), "delete the ended Job migrate");
+        says(apply(MAP.formatted("a: z"), JOB.formatted(3)).diff(), "delete the finished Job migrate");
         send("DELETE", JOBS + "migrate", "");
         assertTrue(kha.plan(with(MAP.formatted("a: z"), JOB.formatted(1))).isUpToDate());
 

@@ -163,7 +163,7 @@ public class ManifestsTest {
         says(
                 kha.plan(PLAIN.with(c -> c.addons(purging.install(List.of(inside)))))
                         .errors(),
-                "Namespace shop of the add-on shop has objects");
+                "Namespace shop of the add-on shop holds objects");
         assertEquals(
                 List.of(
                         "CustomResourceDefinition/gadgetry.shop.example",
@@ -290,7 +290,7 @@ public class ManifestsTest {
                 assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster))),
                 "shop/web: availableReplicas is 0 of 1");
         var findings = kha.verify(cluster).findings();
-        says(findings, "the add-on shop does not serve: Deployment shop/web: availableReplicas is 0 of 1");
+        says(findings, "the add-on shop is not ready: Deployment shop/web: availableReplicas is 0 of 1");
         says(findings, "ConfigMap later is absent");
         Converged.to(kha, with(Manifests.of("shop", SHOP), maps("later", "later")));
     }
@@ -306,7 +306,7 @@ public class ManifestsTest {
         says(plan.errors(), "the cluster has no kind Gadget of shop.example/v1");
         says(plan.errors(), "object 1 of the manifest has no kind");
         says(plan.errors(), "has a form that kha cannot use");
-        says(plan.errors(), "the pods' network has Namespace kube-flannel already");
+        says(plan.errors(), "the pod network already defines Namespace kube-flannel");
         assertEquals(List.of(), plan.destroys());
     }
 

@@ -270,7 +270,7 @@ class NetworkTrapsTest extends WithSnapshots {
             says("HTTPS_PROXY", diff);
             Built.withoutHistory(fleet);
             assertTrue(kha.adopt(hosts.get(0)).kubeadm().hasApiserverProxy());
-            says("the proxy's password would be in", refusal(() -> {
+            says("the proxy's password would be visible in", refusal(() -> {
                 var unused = proxied.with(
                         c -> c.system(s -> s.proxy(PROXY.user("kha").password(Secret.of("hunter2")))));
             }));

@@ -219,7 +219,7 @@ class NodesTest {
             stops(
                     kha.plan(smaller),
                     "web: 0 of 1 pods are ready; the pod web-",
-                    "has no node: Unschedulable: 0/3 nodes are available",
+                    "is not scheduled: Unschedulable: 0/3 nodes are available",
                     "didn't match Pod's node affinity");
             assertEquals("w1", get("/api/v1/nodes/w1").name());
         }

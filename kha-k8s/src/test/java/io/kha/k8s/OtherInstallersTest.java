@@ -194,7 +194,7 @@ class OtherInstallersTest {
                         InvalidClusterException.class,
                         () -> stacked.with(c -> c.kubeadm(
                                 k -> k.certificatesDir("/ssl").encryptionKeys(Secret.of("A".repeat(43) + "="))))),
-                "not a folder of its own",
+                "not a dedicated directory",
                 "would not see");
     }
 
@@ -218,7 +218,7 @@ class OtherInstallersTest {
         assertEquals(HOSTS.subList(0, 2), found.hosts());
         assertEquals(
                 made.kubeadm().extraArgs(Component.KUBELET), found.kubeadm().extraArgs(Component.KUBELET));
-        says(found.warnings(), "not in the definition: node3.example.org", "approves no request");
+        says(found.warnings(), "not in the definition: node3.example.org", "does not approve these CSRs");
         kha.apply(kha.plan(found)).orThrow();
         says(
                 kha.plan(found.with(c -> c.kubernetes("1.34.3").programs(MADE.programs())))

@@ -110,8 +110,8 @@ class RehearsalTest {
         says("cut off", rehearse(Arrays.copyOf(bytes, bytes.length / 2)).failures());
         cluster = cluster.with(c -> c.kubeadm(k -> k.encryptionKeys(Secret.of("B".repeat(42) + "A="))));
         var keyless = rehearse(bytes);
-        says("lacks a key", keyless.failures());
-        says("backup-problem: the definition lacks a key", keyless.diagnostics());
+        says("lacks an encryption key", keyless.failures());
+        says("backup-problem: the definition lacks an encryption key", keyless.diagnostics());
     }
 
     @Test
@@ -195,16 +195,16 @@ class RehearsalTest {
         kha.apply(kha.resetCluster(cluster)).orThrow();
         says("not a master of prod", assertThrows(KhaException.class, () -> rehearse(bytes)));
         kha.apply(kha.plan(cluster)).orThrow();
-        says("another cluster", assertThrows(KhaException.class, () -> rehearse(bytes)));
+        says("a different cluster", assertThrows(KhaException.class, () -> rehearse(bytes)));
     }
 
     @Test
     void aStreamThatBreaksFailsTheBackup() {
         backedUp();
         says(
-                "no whole backup",
+                "no complete backup",
                 assertThrows(KhaException.class, () -> kha.backup(cluster, Backup.to(new PipedOutputStream()))));
         var silent = Backup.to(new PrintStream(new PipedOutputStream()));
-        says("no whole backup", assertThrows(KhaException.class, () -> kha.backup(cluster, silent)));
+        says("no complete backup", assertThrows(KhaException.class, () -> kha.backup(cluster, silent)));
     }
 }

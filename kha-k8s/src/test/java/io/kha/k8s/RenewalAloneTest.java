@@ -181,7 +181,7 @@ class RenewalAloneTest extends WithSeededHosts {
         renew(defined);
         assertEquals(List.of(), due());
         var refused = assertThrows(KhaException.class, () -> kha.plan(defined));
-        assertTrue(refused.toString().contains("read for a renewal"), refused::toString);
+        assertTrue(refused.toString().contains("read for a certificate renewal"), refused::toString);
     }
 
     @Test

@@ -250,8 +250,8 @@ class RotatedObjectsTest {
                 }
                 assertEquals(
                         List.of(
-                                "default/kube-root-ca.crt: has another ca.crt",
-                                "default/robot: has another ca.crt",
+                                "default/kube-root-ca.crt: has a different ca.crt",
+                                "default/robot: has a different ca.crt",
                                 "default/a: its controller has not seen the change",
                                 "default/a: updatedNumberScheduled is 0 of 1",
                                 "default/a: numberAvailable is 0 of 1",

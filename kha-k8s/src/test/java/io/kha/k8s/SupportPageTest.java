@@ -308,7 +308,7 @@ class SupportPageTest {
             case "kubelets' serving certificates" ->
                 defining("1\\.15", b -> b.pki(p -> p.kubeletServingCertificates(true)));
             case "snapshots by a timer" ->
-                defining("a timer", b -> b.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
+                defining("cannot schedule snapshots", b -> b.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
             case "Kubernetes' own packages" -> defining("own packages lack", b -> b.programs(PACKAGES));
             case "downloads" -> defining("1\\.24", b -> b.downloads(d -> d));
             case "a bundle" -> defining("1\\.24", b -> b.downloads(d -> d.bundle(folder.resolve("bundle"))));

@@ -116,7 +116,7 @@ class UnfitWorkerTest {
         build(Layout.EXTERNAL);
         var master = fleet.host(cluster.masters().get(2).name());
         master.fillDisk();
-        says(kha.plan(cluster, master.name()).errors(), "a master or a member of etcd that answers is not left out");
+        says(kha.plan(cluster, master.name()).errors(), "a master or etcd member that is reachable cannot be left out");
         worker.fillDisk();
         assertFalse(kha.plan(cluster).errors().toString().contains("leave the worker out"), "that would not help");
     }

@@ -111,7 +111,7 @@ class UpgradeStagesTest {
     @Test
     void aTypoInAVersionBeginsNoStage() {
         build("external", "1.32.3");
-        says(assertThrows(KhaException.class, () -> kha.stages(at("1.53.6"))), "check the version");
+        says(assertThrows(KhaException.class, () -> kha.stages(at("1.53.6"))), "Check the version");
         says(
                 assertThrows(
                         InvalidClusterException.class,
@@ -292,7 +292,7 @@ class UpgradeStagesTest {
         build("external", "1.32.3");
         Map.<String, Consumer<Cluster.Builder>>of(
                         "masters always", c -> c.pools(Pool.masters().holdVersion(true)),
-                        "their own programs",
+                        "does not install the Kubernetes binaries",
                                 c -> c.programs(Programs.present()).maintenance(m -> m.holdWorkers(true)),
                         "1.25 or later", c -> c.kubernetes("1.24.3").pools(STORAGE.holdVersion(true)),
                         "is not a version", c -> c.maintenance(m -> m.upgradeThrough(List.of("1.33"))),

@@ -79,7 +79,7 @@ final class ConfigReader {
         var keyword = line.keyword();
         if (known.stream().noneMatch(pattern -> HostPattern.wildcard(pattern, keyword))) {
             throw line.refused(Shown.quoted(line.typed())
-                    + " is no keyword of ssh; correct it, or name it in a line IgnoreUnknown above");
+                    + " is not an ssh_config keyword; correct it, or name it in a line IgnoreUnknown above");
         }
         if (words.size() > 1 && ONE_VALUE.matcher(keyword).matches()
                 || words.size() > MOST_KNOWN_HOSTS && keyword.equals("userknownhostsfile")) {
@@ -144,7 +144,7 @@ final class ConfigReader {
                 }
             }
         } catch (IOException e) {
-            throw new IllegalArgumentException("the folder " + folder + " cannot be read: " + e, e);
+            throw new IllegalArgumentException("the directory " + folder + " cannot be read: " + e, e);
         }
         found.removeIf(
                 path -> !name.startsWith(".") && path.getFileName().toString().startsWith("."));

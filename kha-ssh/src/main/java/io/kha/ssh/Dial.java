@@ -135,7 +135,7 @@ final class Dial {
             return new TransportException(
                     Kind.UNREACHABLE,
                     host.name(),
-                    where + " took the connection but not the login within "
+                    where + " accepted the connection, but SSH authentication did not finish within "
                             + settings.connectTimeout.plus(LOGIN).toSeconds() + " s",
                     e);
         }
@@ -166,9 +166,8 @@ final class Dial {
             return new TransportException(
                     Kind.REFUSED,
                     host.name(),
-                    "sshd offers no algorithm that kha supports; kha supports none that is known to be weak. " + message
-                            + " (the first list is kha's, the second sshd's; update sshd, or allow an algorithm of the first list in"
-                            + " sshd_config)",
+                    "sshd offers no algorithm that kha supports. kha does not support algorithms that are known to be weak. " + message
+                            + " (the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config)",
                     e);
         }
         return new TransportException(Kind.UNREACHABLE, host.name(), where + ": " + message, e);

@@ -69,7 +69,7 @@ final class HostConfig {
         for (var keyword : NOT_TAKEN) {
             line(keyword).filter(line -> !isOff(line)).ifPresent(line -> {
                 throw line.refused(
-                        "kha does not take " + line.typed() + "; give kha a copy of the file without this line");
+                        "kha does not support " + line.typed() + "; give kha a copy of the file without this line");
             });
         }
     }
@@ -119,7 +119,7 @@ final class HostConfig {
             } else if (active && (TAKEN.contains(keyword) || NOT_TAKEN.contains(keyword)) && !first.containsKey(slot)) {
                 if (doubt != null) {
                     throw doubt.refused(
-                            "kha takes Match only with all, final, canonical, host, originalhost, user and localuser, and this one decides on "
+                            "kha supports Match only with all, final, canonical, host, originalhost, user and localuser, and this Match block affects "
                                     + line.typed() + "; give kha a copy of the file without this block");
                 }
                 if (keyword.equals("identityfile")) {
@@ -213,7 +213,7 @@ final class HostConfig {
                                 .noneMatch(key -> path(line, line.value()).equals(Path.of(key + "-cert.pub"))))
                 .ifPresent(line -> {
                     throw line.refused(
-                            "kha takes a certificate only from beside its IdentityFile, with -cert.pub after that name");
+                            "kha reads an SSH certificate only from the path of its IdentityFile followed by -cert.pub");
                 });
         return files;
     }
@@ -245,7 +245,7 @@ final class HostConfig {
             var forward = FORWARD.matcher(String.join(" ", line.words()));
             if (!line.keyword().equals(JUMP) && !forward.matches()) {
                 throw line.refused(
-                        "kha runs no ProxyCommand, and takes only the form ssh -W %h:%p HOST; write ProxyJump instead");
+                        "kha runs no ProxyCommand, and supports only the form ssh -W %h:%p HOST; write ProxyJump instead");
             }
             var hosts = line.keyword().equals(JUMP) ? line.value() : forward.group(forward.group(1) == null ? 2 : 1);
             return List.of(expanded(line, hosts, tokens()).replace("ssh://", "").split(",", -1));
@@ -273,7 +273,7 @@ final class HostConfig {
             var value = token.group().equals("%%") ? "%" : tokens.get(token.group());
             if (value == null) {
                 throw line.refused(
-                        "kha does not replace " + token.group() + " in " + line.typed() + "; write its value there");
+                        "kha does not expand " + token.group() + " in " + line.typed() + "; write its value there");
             }
             if (length.addAndGet(value.length()) > LONGEST) {
                 throw line.refused("the value grows to more than " + LONGEST + " characters");

@@ -134,7 +134,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                 String flaw = flaw(certificate);
                 return flaw == null
                         ? null
-                        : "the host certificate, signed by the authority of " + place + ", " + flaw + ".";
+                        : "the host certificate, signed by the CA in " + place + ", " + flaw + ".";
             }
         }
         List<KnownHosts.Line> lines = lines(KnownHosts.Mark.KEY);

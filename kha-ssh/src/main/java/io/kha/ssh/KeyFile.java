@@ -92,11 +92,11 @@ final class KeyFile {
 
     private static String publicHalf(@Nullable Path path) {
         if (path == null) {
-            return "this is the public half of a key: give the private half";
+            return "this is a public key: give the private key";
         }
         String name = path.toString();
         Path other = Path.of(name.endsWith(".pub") ? name.substring(0, name.length() - 4) : name);
-        return "the file holds the public half of a key: give the file of the private half"
+        return "the file holds a public key: give the file of the private key"
                 + (!other.equals(path) && Files.exists(other) ? ", " + other : "");
     }
 

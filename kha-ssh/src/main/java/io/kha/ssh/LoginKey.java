@@ -41,10 +41,10 @@ record LoginKey(@Nullable Path file, Secret itself, boolean required) {
         } catch (NoSuchFileException e) {
             throw new KeyFile.UnusableException("the key file " + file + " does not exist");
         } catch (AccessDeniedException e) {
-            throw unreadable("the user of this program may not read the file");
+            throw unreadable("the user who runs kha may not read the file");
         } catch (IOException e) {
             throw unreadable(
-                    Files.isDirectory(file) ? "the path is a folder, not a key file" : String.valueOf(e.getMessage()));
+                    Files.isDirectory(file) ? "the path is a directory, not a key file" : String.valueOf(e.getMessage()));
         }
     }
 

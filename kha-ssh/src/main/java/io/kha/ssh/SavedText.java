@@ -51,7 +51,7 @@ final class SavedText {
             }
             flush(line, number, reader);
         } catch (AccessDeniedException e) {
-            throw new IOException("the user of this program may not read the file", e);
+            throw new IOException("the user who runs kha may not read the file", e);
         }
     }
 

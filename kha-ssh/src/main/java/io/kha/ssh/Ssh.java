@@ -116,7 +116,7 @@ public final class Ssh implements Transport {
         var address = Address.parse(host);
         if (address.port() != 0) {
             throw new IllegalArgumentException(
-                    "a host without a port was expected, not '" + host + "': set the port in the login, with port(..)");
+                    "a host without a port was expected, not '" + host + "': set the port in the SSH settings, with port(..)");
         }
         return with(s -> s.hosts = Settings.with(s.hosts, address.name(), Objects.requireNonNull(login, "login")));
     }
@@ -181,7 +181,7 @@ public final class Ssh implements Transport {
         Path file = Settings.expand(path);
         if (Files.isDirectory(file)) {
             throw new IllegalArgumentException(
-                    "the path of a private key's file is expected, but " + file + " is a folder");
+                    "the path of a private key's file is expected, but " + file + " is a directory");
         }
         return key(LoginKey.in(file));
     }
@@ -362,7 +362,7 @@ public final class Ssh implements Transport {
             throw new TransportException(
                     Kind.REFUSED,
                     host.name(),
-                    "there are logins by pool, but the host's pool is unknown without its cluster: call connect(host, cluster), also from a transport that wraps Ssh");
+                    "SSH settings are given per pool, but the host's pool is unknown without its cluster: call connect(host, cluster), also from a transport that wraps Ssh");
         }
         return open(
                 resolved(host, () -> login.orElse(this).configured(host, Optional.empty())), host, Optional.empty());

@@ -11,8 +11,7 @@ final class TurnedAwayException extends TransportException {
                 Kind.UNREACHABLE,
                 host,
                 where
-                        + " ended the connection before sshd's greeting (likely too many logins at once, see MaxStartups in"
-                        + " sshd_config, or failed logins before, see PerSourcePenalties: wait a while then)",
+                        + " closed the connection before sshd's greeting (the likely cause is too many connections at once, see MaxStartups in sshd_config, or earlier failed authentication, see PerSourcePenalties and wait a while)",
                 cause);
     }
 }

@@ -109,10 +109,10 @@ class ConfigTest extends WithSshd {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ProxyCommand nc %h %p | config, line 1: kha runs no ProxyCommand
-            Match exec true;User ops | line 1: kha takes Match only with
-            User ops;CanonicalizeHostname yes | line 2: kha does not take CanonicalizeHostname
-            IdentityFile ${KEYS}/a | does not replace ${KEYS}
-            CertificateFile /keys/other | only from beside its IdentityFile
+            Match exec true;User ops | line 1: kha supports Match only with
+            User ops;CanonicalizeHostname yes | line 2: kha does not support CanonicalizeHostname
+            IdentityFile ${KEYS}/a | does not expand ${KEYS}
+            CertificateFile /keys/other | only from the path of its IdentityFile
             Port ssh | a port from 1 to 65535
             ProxyJump bastion | bastion is reached by way of itself
             """)

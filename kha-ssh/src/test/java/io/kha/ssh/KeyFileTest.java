@@ -168,8 +168,7 @@ class KeyFileTest {
     void what_cannot_be_a_key_is_told() throws Exception {
         Path key = Sshd.key(folder, "user", "ed25519", "");
         assertEquals(
-                "the key file DIR/user.pub could not be read: the file holds the public half of a key: give the file of the"
-                        + " private half, DIR/user",
+                "the key file DIR/user.pub could not be read: the file holds a public key: give the file of the private key, DIR/user",
                 refused(Path.of(key + ".pub"), null));
         String could = "the key file DIR/some could not be read: ";
         Path some = folder.resolve("some");
@@ -278,11 +277,11 @@ class KeyFileTest {
             }
         }
         assertEquals(
-                "the path of a private key's file is expected, but " + folder + " is a folder",
+                "the path of a private key's file is expected, but " + folder + " is a directory",
                 assertThrows(IllegalArgumentException.class, () -> Ssh.as("ops").key(folder))
                         .getMessage());
         assertEquals(
-                "the given private key could not be read: this is the public half of a key: give the private half",
+                "the given private key could not be read: this is a public key: give the private key",
                 assertThrows(IllegalArgumentException.class, () -> Ssh.as("ops").key(Secret.of("ssh-ed25519 AAAA")))
                         .getMessage());
         assertDoesNotThrow(() -> Ssh.as("ops")

@@ -176,7 +176,7 @@ class LoginTest extends WithSshd {
         try (var sshd = Sshd.start(folder, keysBy(program))) {
             Path other = Sshd.key(folder, "other", "ed25519", "");
             Ssh ssh = Ssh.as(Sshd.ME).key(other).knownHosts(sshd.knownHosts("[127.0.0.1]:PORT {host_ed25519}"));
-            String start = "here: 127.0.0.1 port " + sshd.port + ": the connection broke during login: ";
+            String start = "here: 127.0.0.1 port " + sshd.port + ": the connection broke during SSH authentication: ";
             var e = refused(Kind.UNREACHABLE, ssh, sshd.host());
             assertTrue(e.getMessage().startsWith(start), e.getMessage());
             assertEquals(3, Files.readAllLines(asked).size());

@@ -68,7 +68,7 @@ public final class Disagreements {
         var all = new ArrayList<String>();
         var seen = node.seen();
         if (!seen.get(NodeFiles.AUTHORITY).equals(master.seen().get(NodeFiles.AUTHORITY))) {
-            all.add("the host has another CA than " + master.seen().host());
+            all.add("the host has a different CA than " + master.seen().host());
         }
         var has = node.kubeletFlags();
         if (defined.cloudProvider().isPresent() && !CloudFlags.EXTERNAL.equals(has.get(CloudFlags.PROVIDER))) {

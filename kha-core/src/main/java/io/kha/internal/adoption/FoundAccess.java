@@ -43,7 +43,7 @@ public final class FoundAccess {
         if (proxy.isEmpty() && master.get(PROXY).exists()) {
             warnings.accept(Problem.warning(
                     master.host().name(),
-                    PROXY.path() + " is not as kha wrote it, so the definition has no proxy and an apply removes it",
+                    PROXY.path() + " differs from what kha writes, so the definition has no proxy and an apply removes the file",
                     "add system.proxy to the definition"));
         }
         var passwords = new ArrayList<String>();
@@ -52,8 +52,8 @@ public final class FoundAccess {
         if (!passwords.isEmpty()) {
             warnings.accept(Problem.warning(
                     master.host().name(),
-                    "the definition has the passwords of these users as secrets: " + String.join(", ", passwords),
-                    "for a definition in YAML, write each into the file that the definition names"));
+                    "the definition refers to the passwords of these users as secrets: " + String.join(", ", passwords),
+                    "for a definition in YAML, write each password into the file that the definition names"));
         }
         return found.with(c -> {
             proxy.ifPresent(known -> c.system(s -> s.proxy(known)));

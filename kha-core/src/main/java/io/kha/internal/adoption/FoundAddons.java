@@ -93,7 +93,7 @@ public final class FoundAddons {
                             "addons.keep",
                             "kha cannot read back the add-ons that it has installed, so the definition neither changes nor removes them: "
                                     + String.join(", ", names),
-                            "to change one, define it under the same name and take it out of keep; a name that is only taken out is uninstalled"));
+                            "to change one of these add-ons, define it under the same name and remove it from keep (an add-on that is only removed from keep is uninstalled)"));
         }
         return cluster.with(c ->
                 c.addons(cluster.addons().keep(names.toArray(String[]::new))).dns(d -> dns(api)));

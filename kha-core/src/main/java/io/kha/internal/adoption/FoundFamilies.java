@@ -34,10 +34,10 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
         if (pods.size() != 2 || services.size() != 2 || !families(pods).equals(families(services))) {
             return List.of(Problem.error(
                     "kubeadm-config",
-                    "the pods have " + Shown.plain(String.join(",", pods)) + " and the services "
+                    "the pod network is " + Shown.plain(String.join(",", pods)) + " and the service network is "
                             + Shown.plain(String.join(",", services))
-                            + ", but in a definition both have the same families in the same order",
-                    "keep this cluster with kubeadm"));
+                            + ", but kha needs both to have the same IP families in the same order",
+                    "keep managing this cluster with kubeadm"));
         }
         var order = pods.get(0).contains(":") ? "IPV6,IPV4" : "IPV4,IPV6";
         return nodes.stream()
@@ -45,7 +45,7 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
                 .map(node -> Problem.error(
                         FoundCluster.host(node).name(),
                         "the node has the addresses " + FoundCluster.addresses(node)
-                                + ", but needs one of each family, in the order of the networks",
+                                + ", but needs one of each IP family, in the order of the networks",
                         "give its kubelet the flag node-ip=" + order + " with the host's addresses"))
                 .toList();
     }

@@ -108,7 +108,7 @@ public final class FoundFiles {
         if (!secret.isEmpty()) {
             warnings.accept(Problem.warning(
                     master.host().name(),
-                    "the definition has these files as secrets: " + String.join(", ", secret),
+                    "the definition refers to these files as secrets: " + String.join(", ", secret),
                     "for a definition in YAML, copy them from this host to the files that the definition names"));
         }
         return cluster;

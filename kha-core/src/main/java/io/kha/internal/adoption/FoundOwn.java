@@ -64,9 +64,9 @@ public final class FoundOwn {
                         .encryptionKeys(keys.stream().map(Secret::of).toArray(Secret[]::new)));
                 warnings.accept(Problem.warning(
                         master.host().name(),
-                        "the definition has the keys that encrypt Secrets as secrets",
-                        "for a definition in YAML, copy each from " + KEYS.path()
-                                + " into the file that the definition names, in their order"));
+                        "the definition refers to the cluster's encryption keys as secrets",
+                        "for a definition in YAML, copy each key from " + KEYS.path()
+                                + " into the file that the definition names, in the same order"));
             }
         });
     }

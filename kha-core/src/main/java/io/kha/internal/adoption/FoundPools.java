@@ -79,9 +79,9 @@ public final class FoundPools {
                     .filter(problem -> problem.severity() == Problem.Severity.ERROR)
                     .forEach(problem -> warn.accept(Problem.warning(
                             "pools",
-                            "the nodes' labels and taints are not in the definition, because kha allows no such pools: "
+                            "the nodes' labels and taints are not in the definition, because the node pools for them would be invalid: "
                                     + problem.what(),
-                            "write the pools yourself; until then the nodes keep what they have")));
+                            "define the pools yourself (until then, the nodes keep their labels and taints)")));
             return plain;
         }
     }

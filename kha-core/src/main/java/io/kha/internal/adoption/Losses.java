@@ -81,7 +81,7 @@ public final class Losses {
         if (found.settings().path("controlPlaneEndpoint").asText().isEmpty()) {
             all.add(Problem.warning(
                     "kubeadm-config",
-                    "the cluster has no controlPlaneEndpoint, so kubeadm joins no further master",
+                    "the cluster has no controlPlaneEndpoint, so kubeadm cannot join more masters",
                     "stay with one master"));
         }
     }
@@ -96,20 +96,20 @@ public final class Losses {
         warn(
                 "nodes",
                 "kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path()
-                        + ", so the next upgrade or change of settings takes them back on",
+                        + ", so the next upgrade or change of settings reverts them on",
                 names(nodes, node -> node.seen().get(NodeFiles.PATCHES).exists()),
                 "after the adoption, put what should stay into kubeadm.patches, and apply that first");
         warn(
                 "workers",
-                "a machine-controller makes and replaces these nodes, so they are not in the definition",
+                "a machine-controller creates and replaces these nodes, so they are not in the definition",
                 found.machines(),
                 "upgrade them by their MachineDeployments, after the control plane");
         if (found.kubelet().path("serverTLSBootstrap").asBoolean()) {
             all.add(
                     Problem.warning(
                             "kubelet-config",
-                            "the kubelets request their serving certificates (serverTLSBootstrap), and kha approves no request; without a certificate, logs and exec fail",
-                            "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate ends"));
+                            "the kubelets request their serving certificates (serverTLSBootstrap), and kha does not approve these CSRs. Without a certificate, `kubectl logs` and `kubectl exec` fail",
+                            "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate expires"));
         }
     }
 
@@ -140,7 +140,7 @@ public final class Losses {
         var flags = Documents.differences(own, settings.kubeletArgs());
         warn(
                 name,
-                "these flags of the kubelet are not in the definition, and are lost when the host joins anew",
+                "these flags of the kubelet are not in the definition, and are lost when the host rejoins",
                 flags.stream()
                         .filter(flag -> !flag.equals(PoolKubelet.TAINTS)
                                 || settings.taints().isEmpty())
@@ -160,7 +160,7 @@ public final class Losses {
         warn(
                 name,
                 file.path()
-                        + " differs from the ConfigMap kubelet-config, and the next upgrade or change of settings takes this back",
+                        + " differs from the ConfigMap kubelet-config, and the next upgrade or change of settings reverts the difference",
                 Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
                 "put what all nodes should have into the ConfigMap, then adopt again");
     }
@@ -170,7 +170,7 @@ public final class Losses {
             warn(
                     master.host().name(),
                     "the manifest of " + program
-                            + " differs from the ConfigMap kubeadm-config, and the next upgrade or change of settings takes this back",
+                            + " differs from the ConfigMap kubeadm-config, and the next upgrade or change of settings reverts the difference",
                     StaticPod.of(master, program).edits(found),
                     "put what should stay into the ConfigMap, then adopt again");
         }
@@ -188,7 +188,7 @@ public final class Losses {
         try {
             warn(
                     master.host().name(),
-                    "these names are only in the apiserver's certificate, and are lost when it is made anew",
+                    "these names are only in the apiserver's certificate, and are lost when it is regenerated",
                     LeafCheck.names(master.get(NodeFiles.SERVING)).stream()
                             .filter(name -> !known.contains(Ip.canonical(name)))
                             .toList(),

@@ -20,14 +20,14 @@ public final class Obstacles {
             return List.of(Problem.error(
                     CONFIG,
                     "the ConfigMap is missing or has no ClusterConfiguration",
-                    "run `kubeadm init phase upload-config all --config FILE`; kha adopts only clusters of kubeadm"));
+                    "run `kubeadm init phase upload-config all --config FILE` (kha adopts only kubeadm clusters)"));
         }
         var all = new ArrayList<Problem>();
         if (found.network("podSubnet").isEmpty()) {
             all.add(Problem.error(
                     CONFIG,
                     "networking.podSubnet is not set",
-                    "set it to the pods' network, and give controllerManager the flag allocate-node-cidrs=false"));
+                    "set it to the pod CIDR, and give controllerManager the flag allocate-node-cidrs=false"));
         }
         all.addAll(FoundFamilies.of(found).obstacles());
         if (found.runtimes().size() > 1 || !List.of("containerd", "docker").containsAll(found.runtimes())) {
@@ -40,7 +40,7 @@ public final class Obstacles {
             all.add(Problem.error(
                     "nodes",
                     "no node has the label node-role.kubernetes.io/control-plane",
-                    "label the masters; kha adopts Kubernetes 1.22 or later"));
+                    "label the masters (kha adopts Kubernetes 1.22 or later)"));
         }
         Stream.concat(found.hosts(true).stream(), found.hosts(false).stream())
                 .filter(host -> Ip.trouble(host.address()).isPresent())
@@ -70,15 +70,15 @@ public final class Obstacles {
                     && !PkiFiles.leadsTo(master.seen().get(NodeFiles.USUAL_FOLDER), folder)) {
                 all.add(Problem.error(
                         host.name(),
-                        "the certificates are in " + folder + ", and " + PkiFiles.USUAL + " is no link to that folder",
-                        "on every node, move away what is in its place, and run `ln -s " + folder + " " + PkiFiles.USUAL
+                        "the certificates are in " + folder + ", and " + PkiFiles.USUAL + " is not a symlink to that directory",
+                        "on every node, move away whatever is at the symlink's path, and run `ln -s " + folder + " " + PkiFiles.USUAL
                                 + "`"));
             }
             var servers = List.of(master.apiserver("etcd-servers").split(","));
             if (!found.etcdEndpoints().isEmpty() && !Set.copyOf(servers).equals(Set.copyOf(found.etcdEndpoints()))) {
                 all.add(Problem.error(
                         host.name(),
-                        "the apiserver uses other members of etcd than " + CONFIG + " names",
+                        "the apiserver's etcd endpoints differ from the endpoints in " + CONFIG,
                         "make etcd.external.endpoints in the ConfigMap and --etcd-servers in the manifest the same"));
             }
             var advertised = master.apiserver("advertise-address");
@@ -91,7 +91,7 @@ public final class Obstacles {
             if (StaticPod.of(master.seen(), "kube-apiserver").edits(found).contains("--encryption-provider-config")) {
                 all.add(Problem.error(
                         host.name(),
-                        "the apiserver's --encryption-provider-config is not that of " + CONFIG
+                        "the apiserver's --encryption-provider-config differs from the value in " + CONFIG
                                 + ", so an upgrade would make Secrets unreadable",
                         "add the flag and its volume to the ConfigMap"));
             }
@@ -102,7 +102,7 @@ public final class Obstacles {
                         .distinct()
                         .count()
                 > 1) {
-            all.add(Problem.error("masters", "the apiservers have different ports", "give all the same --secure-port"));
+            all.add(Problem.error("masters", "the apiservers have different ports", "give all apiservers the same --secure-port"));
         }
         return all;
     }

@@ -35,7 +35,7 @@ import java.util.zip.ZipOutputStream;
  * the archive ever becomes a path.
  */
 public final class BundleFile implements AutoCloseable {
-    private static final String AGAIN = "copy the file again, or delete it and write it anew";
+    private static final String AGAIN = "copy the file again, or delete it and write it again";
     private static final int LARGEST_INDEX = 16 << 20;
     private static final int NAME_AT = 30; // in the header of a ZIP archive's first entry
 
@@ -98,7 +98,7 @@ public final class BundleFile implements AutoCloseable {
         if (!Files.isRegularFile(path)) {
             throw ErrorCode.LOCAL_IO.exception(
                     "the bundle " + path + (Files.exists(path) ? " is not a file" : " does not exist")
-                            + ": write it on a machine with Internet, by `kha bundle` or Bundle.write, and copy it here");
+                            + ": write it on a machine with Internet access, using `kha bundle` or Bundle.write, and copy it here");
         }
         try {
             return open(path, zip(path));
@@ -186,7 +186,7 @@ public final class BundleFile implements AutoCloseable {
     }
 
     private static KhaException damaged(Path path, String how) {
-        return ErrorCode.INVALID_FILE.exception("the bundle " + path + " is cut off or damaged, " + how + ": " + AGAIN);
+        return ErrorCode.INVALID_FILE.exception("the bundle " + path + " is truncated or damaged, " + how + ": " + AGAIN);
     }
 
     private static KhaException unreadable(Path path, IOException e) {
@@ -240,7 +240,7 @@ public final class BundleFile implements AutoCloseable {
         try (var in = zip.getInputStream(zip.getEntry(entry.path()))) {
             return copy(in, entry, out)
                     ? Optional.empty()
-                    : Optional.of(entry + " has another size or SHA-256 than the list of files says");
+                    : Optional.of(entry + " does not have the size or SHA-256 that the bundle's list of files records");
         } catch (ZipException | EOFException e) {
             return Optional.of(entry + " cannot be unpacked (" + e.getMessage() + ")");
         }

@@ -106,7 +106,7 @@ public final class BundleSource implements ReleaseSource {
         Problems.requireNone(
                 ErrorCode.DOWNLOAD_REFUSED,
                 "the bundle " + file
-                        + " does not fit the definition; name a new file in downloads.bundle, and write it on a machine with Internet",
+                        + " does not match the definition. Name a new file in downloads.bundle, and write it on a machine with Internet access",
                 problems);
         return files;
     }

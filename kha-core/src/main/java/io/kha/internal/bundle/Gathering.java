@@ -243,8 +243,7 @@ public final class Gathering {
         if (!lacking.isEmpty()) {
             problems.add(ErrorCode.MISSING_DEPENDENCY.exception(
                     "only kubeadm knows the full names of the images " + String.join(", ", lacking)
-                            + ", and it does not run on this machine: run kha on Linux with the hosts' processor, or add the"
-                            + " images that `kubeadm config images list --kubernetes-version v" + cluster.kubernetes()
+                            + ", and it does not run on this machine: run kha on Linux with the hosts' CPU architecture, or add the images that `kubeadm config images list --kubernetes-version v" + cluster.kubernetes()
                             + "` prints there, with " + Remedy.BUNDLE_IMAGE.in(cluster)));
         }
         image(pause(Release.of(cluster)), false);
@@ -266,8 +265,8 @@ public final class Gathering {
             warn(
                     e.code(),
                     image,
-                    "hosts that are upgraded go on using this image, which could not be pulled",
-                    "for an upgrade, make sure that they still have it");
+                    "upgraded hosts keep using this pause image, which could not be pulled",
+                    "before an upgrade, make sure that the hosts still have the image");
         }
     }
 
@@ -279,8 +278,8 @@ public final class Gathering {
         var helm = LocalProgram.first(candidates, folder, "version").map(LocalHelm::new);
         if (helm.isEmpty() && (wishes.helm().isPresent() || !needs.charts().isEmpty())) {
             throw ErrorCode.MISSING_DEPENDENCY.exception(
-                    wishes.helm().map(given -> Shown.plain(given.toString())).orElse("the Helm for the masters")
-                            + " does not run on this machine, and the charts need a Helm here: name one with "
+                    wishes.helm().map(given -> Shown.plain(given.toString())).orElse("the Helm binary for the masters")
+                            + " does not run on this machine, and the charts need a Helm binary here: name one with "
                             + Remedy.BUNDLE_HELM.in(cluster));
         }
         for (var chart : Charts.of(cluster)) {
@@ -294,8 +293,8 @@ public final class Gathering {
             warn(
                     ErrorCode.ADDON_PROBLEM,
                     where,
-                    "its images are not known, because the Helm for the masters does not run on this machine",
-                    "name a Helm with " + Remedy.BUNDLE_HELM.in(cluster) + ", or add the images with "
+                    "the chart's images are not known, because the Helm binary for the masters does not run on this machine",
+                    "name a Helm binary with " + Remedy.BUNDLE_HELM.in(cluster) + ", or add the images with "
                             + Remedy.BUNDLE_IMAGE.in(cluster));
             return;
         }
@@ -313,7 +312,7 @@ public final class Gathering {
             warn(
                     e.code(),
                     where,
-                    "its images are not known, because `helm template` fails (" + e.getMessage() + ")",
+                    "the chart's images are not known, because `helm template` fails (" + e.getMessage() + ")",
                     "correct the values; or, if the chart needs a cluster, add its images with "
                             + Remedy.BUNDLE_IMAGE.in(cluster));
         }
@@ -332,7 +331,7 @@ public final class Gathering {
                 warn(
                         ErrorCode.ADDON_PROBLEM,
                         name,
-                        "kubelets ask the registry for this image even if they have it",
+                        "kubelets contact the registry for this image even if the node already has it",
                         "set imagePullPolicy: IfNotPresent in its manifest, or in its chart's values");
             }
         });

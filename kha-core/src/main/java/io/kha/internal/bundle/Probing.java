@@ -66,7 +66,7 @@ public final class Probing {
             compare(file, file.digest().get(), gathering.problems.size() > before);
         }
         if (gathering.problems.size() == before) {
-            found.add(file + (file.digest().isPresent() ? ", with the pinned digest" : ", by its checksum file alone"));
+            found.add(file + (file.digest().isPresent() ? ", with the pinned digest" : ", verified only by its checksum file"));
         }
     }
 
@@ -82,7 +82,7 @@ public final class Probing {
                 .filter(its -> !its.equals(machine))
                 .findFirst();
         if (other.isPresent()) {
-            throw ErrorCode.INVALID_FILE.exception(file.id() + " has a program for " + other.get() + ", not for "
+            throw ErrorCode.INVALID_FILE.exception(file.id() + " contains a binary for " + other.get() + ", not for "
                     + machine + ": check that the mirror has the original file");
         }
     }
@@ -97,8 +97,8 @@ public final class Probing {
                 gathering.warn(
                         e.code(),
                         file.toString(),
-                        "its pinned digest was not compared with the checksum file (" + e.getMessage() + ")",
-                        "a build does not need that file");
+                        "the file's pinned digest was not compared with the checksum file (" + e.getMessage() + ")",
+                        "no action is needed, because building a cluster does not use the checksum file");
             }
             return;
         }
@@ -114,8 +114,7 @@ public final class Probing {
                     "correct the digest, unless the file is a build of your own");
         } else {
             gathering.problems.add(ErrorCode.CHECKSUM_MISMATCH.exception(
-                    what + "kha has pinned " + pinned + ": check that the server has the original"
-                            + " files; if it is the project's own site, report this to kha's authors"));
+                    what + "kha has pinned " + pinned + ": check that the server has the original files. If it is the project's own site, report this to kha's authors"));
         }
     }
 

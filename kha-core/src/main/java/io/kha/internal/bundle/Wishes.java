@@ -32,7 +32,7 @@ public record Wishes(
         }
         architectures.stream()
                 .filter(word -> !known.contains(word))
-                .forEach(word -> problems.add(Shown.quoted(word) + " is not an architecture of bundles" + remedy));
+                .forEach(word -> problems.add(Shown.quoted(word) + " is not an architecture that bundles support" + remedy));
         Stream.concat(images.stream(), leftOut.stream().filter(name -> !name.endsWith("*")))
                 .forEach(name -> {
                     try {
@@ -43,7 +43,7 @@ public record Wishes(
                 });
         helm.filter(path -> !Files.isRegularFile(path))
                 .ifPresent(path -> problems.add(
-                        Shown.quoted(path.toString()) + " is not a file: give the path of the program helm"));
+                        Shown.quoted(path.toString()) + " is not a file: give the path of the helm binary"));
         Problems.requireNone(ErrorCode.INVALID_CALL, head, problems);
     }
 }

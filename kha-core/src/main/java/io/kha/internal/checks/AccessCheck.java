@@ -45,8 +45,8 @@ final class AccessCheck implements Check {
         } else if (draft.binaries() == null && proxy.get().password().isPresent()) {
             findings.error(
                     where,
-                    "the proxy's password would be in the apiservers' pods, for all who may read pods in kube-system",
-                    "let the proxy admit the hosts without a login, or let masters reach the issuer directly");
+                    "the proxy's password would be visible in the apiserver pods to everyone who can read pods in kube-system",
+                    "let the proxy admit the hosts without credentials, or let masters reach the issuer directly");
         }
     }
 
@@ -55,8 +55,8 @@ final class AccessCheck implements Check {
         if (proxy.url().contains("@")) {
             findings.error(
                     where + ".url",
-                    "the address contains a login",
-                    "remove the login from the address, and set " + findings.syntax(Remedy.USER_AND_PASSWORD));
+                    "the address contains credentials",
+                    "remove the credentials from the address, and set " + findings.syntax(Remedy.USER_AND_PASSWORD));
         } else if (url.matches() && NameForms.web(proxy.url())) {
             findings.port(where + ".url", Integer.parseInt(url.group(1)));
         } else { // without a port curl takes 1080, and Go takes 80
@@ -74,7 +74,7 @@ final class AccessCheck implements Check {
                 findings.error(
                         where + ".noProxy",
                         Shown.quoted(name) + " is not a name, a domain, an address or a network",
-                        "give each by itself, without * and without a port: mirror.example.org, .example.org, 10.0.0.0/8");
+                        "list each entry separately, without * and without a port: mirror.example.org, .example.org, 10.0.0.0/8");
             }
         }
     }
@@ -83,7 +83,7 @@ final class AccessCheck implements Check {
         if (!NameForms.registry(registry)) {
             findings.error(
                     where,
-                    "the name is not that of a registry",
+                    "this is not a valid registry name",
                     "write the host without https:// and without a path, for example registry.example.org:5000");
         } else if (registry.endsWith(".docker.io") || registry.equals("hub.docker.com")) {
             findings.error(
@@ -94,8 +94,8 @@ final class AccessCheck implements Check {
                         .anyMatch(mirror -> mirror.endsWith("//" + registry))) {
             findings.warning(
                     where,
-                    "Docker uses this login only for images that name " + registry + ", not for the mirror",
-                    "name the images at the mirror, or use containerd");
+                    "Docker uses these credentials only for images that name " + registry + ", not for the mirror",
+                    "use the mirror's host in the image names, or use containerd");
         }
     }
 
@@ -106,7 +106,7 @@ final class AccessCheck implements Check {
             findings.error(
                     where + ".user",
                     "the user has a colon, which basic authentication does not allow",
-                    "set user and password each by itself");
+                    "set user and password separately");
         } else {
             findings.text(where + ".user", user);
         }
@@ -118,8 +118,8 @@ final class AccessCheck implements Check {
                 && !password.revealText().equals(password.revealText().strip())) {
             findings.warning(
                     where + ".password",
-                    "the password begins or ends with a blank",
-                    "remove the blank, unless it is part of the password");
+                    "the password begins or ends with whitespace",
+                    "remove the whitespace, unless it is part of the password");
         }
     }
 }

@@ -35,7 +35,7 @@ final class AddonCheck implements Check {
                 findings.error(
                         where + ".name",
                         "another add-on has the name " + Shown.quoted(addon.name()),
-                        "give each add-on a name of its own");
+                        "give each add-on a unique name");
             }
             if (addon instanceof Chart chart) {
                 var network = draft.network();
@@ -68,7 +68,7 @@ final class AddonCheck implements Check {
             if (name("addons.keep", name, findings) && names.contains(name)) {
                 findings.error(
                         "addons.keep",
-                        Shown.quoted(name) + " cannot stay as it is, because the definition also installs or purges it",
+                        Shown.quoted(name) + " cannot be listed in keep, because the definition also installs or purges it",
                         "remove its name from keep");
             }
         }
@@ -147,7 +147,7 @@ final class AddonCheck implements Check {
             findings.missing(
                     where + ".manifests",
                     Shown.reason(manifests.trouble()),
-                    "the add-on's file, folder, URL or text must have Kubernetes objects, and nothing else");
+                    "the add-on's file, directory, URL or text must have Kubernetes objects, and nothing else");
         }
     }
 
@@ -163,7 +163,7 @@ final class AddonCheck implements Check {
         if (needed && helm.isEmpty() && draft.effectiveDownloads().isEmpty()) {
             findings.error(
                     "addons.helm",
-                    "the cluster has a chart, but no Helm program is given",
+                    "the cluster has a chart, but no Helm binary is given",
                     "download Helm for the masters from https://helm.sh, and name its file: "
                             + findings.syntax(Remedy.HELM)
                             + "; or let kha download it: " + findings.syntax(Remedy.DOWNLOADS));
@@ -172,7 +172,7 @@ final class AddonCheck implements Check {
                 .ifPresent(path -> findings.missing(
                         "addons.helm",
                         Shown.quoted(path.toString()) + (isArchive(path) ? " is an archive" : " is not a file"),
-                        "give the path of the program helm, unpacked from its archive"));
+                        "give the path of the helm binary, unpacked from its archive"));
     }
 
     private static boolean isArchive(Path path) {

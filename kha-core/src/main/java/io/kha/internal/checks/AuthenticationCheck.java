@@ -35,7 +35,7 @@ final class AuthenticationCheck implements Check {
         if (draft.binaries() == null && flags.getOrDefault(ANONYMOUS, "").matches("0|f|F|false|False|FALSE")) {
             findings.error(
                     "kubeadm.extraArgs.apiserver." + ANONYMOUS,
-                    "without anonymous requests the probes of the apiserver's pod fail, and so do joins by a token",
+                    "without anonymous requests the apiserver's health probes fail, and nodes cannot join with a bootstrap token",
                     "remove the flag; from Kubernetes 1.32 on, allow only these requests in " + CONFIG + ": "
                             + CONDITIONS);
         }
@@ -49,7 +49,7 @@ final class AuthenticationCheck implements Check {
         ApiserverCheck.offered(OIDC, draft, findings);
         issuer(OIDC + ".issuer", oidc.issuer(), draft, findings);
         if (oidc.clientId().isEmpty()) {
-            findings.error(OIDC + ".clientId", "the client is missing", "set the client for which tokens are issued");
+            findings.error(OIDC + ".clientId", "the OIDC client ID is missing", "set the client ID for which tokens are issued");
         }
         if (!oidc.ca().isEmpty()) {
             authority(OIDC + ".ca", oidc.ca(), findings);
@@ -65,7 +65,7 @@ final class AuthenticationCheck implements Check {
         var kubeadm = draft.kubeadm();
         if (accepted.authenticationConfigs().isEmpty()) {
             findings.error(
-                    CONFIG, "the setting needs Kubernetes 1.30 or later", "remove it; " + OIDC + " takes one issuer");
+                    CONFIG, "the setting needs Kubernetes 1.30 or later", "remove the setting, and use " + OIDC + ", which supports one issuer");
             return;
         }
         ApiserverCheck.replaces(CONFIG, "authentication-config", kubeadm, findings);
@@ -74,8 +74,8 @@ final class AuthenticationCheck implements Check {
                         .anyMatch(flag -> flag.startsWith("oidc-"))) {
             findings.error(
                     CONFIG,
-                    "the apiserver takes no such configuration beside " + OIDC + " or flags oidc-*",
-                    "remove those, and put the issuer into the configuration's list jwt");
+                    "the apiserver does not accept an authentication configuration together with " + OIDC + " or flags oidc-*",
+                    "remove the OIDC settings, and put the issuer into the configuration's list jwt");
         }
         GivenDocuments.configuration(
                         CONFIG,
@@ -118,7 +118,7 @@ final class AuthenticationCheck implements Check {
         var url = issuer.path("url").asText("");
         issuer(where + ".url", url, draft, findings);
         if (!urls.add(url)) {
-            findings.error(where + ".url", "the issuer comes twice", "give it once, with all its audiences");
+            findings.error(where + ".url", "the issuer is listed twice", "give it once, with all its audiences");
         }
         var discovery = issuer.path("discoveryURL").asText("");
         if (!discovery.isEmpty()) {
@@ -126,7 +126,7 @@ final class AuthenticationCheck implements Check {
             if (discovery.replaceFirst("/+$", "").equals(url.replaceFirst("/+$", "")) || !urls.add("at " + discovery)) {
                 findings.error(
                         where + ".discoveryURL",
-                        "the URL is also the issuer's, or another issuer's discoveryURL",
+                        "the discoveryURL is the same as the issuer's URL, or as another issuer's discoveryURL",
                         "remove it, or give the whole URL of this issuer's openid-configuration");
             }
         }
@@ -139,7 +139,7 @@ final class AuthenticationCheck implements Check {
                 || Set.copyOf(audiences).size() < audiences.size()) {
             findings.error(
                     where + ".audiences",
-                    "an audience is missing or comes twice",
+                    "an audience is missing or is listed twice",
                     "list the clients for which tokens are issued, each once");
         } else if (!policy.equals("MatchAny") && (audiences.size() > 1 || !policy.isEmpty())) {
             findings.error(
@@ -164,7 +164,7 @@ final class AuthenticationCheck implements Check {
         } else if (claim && !mapping.hasNonNull("prefix")) {
             findings.error(where, "the claim has no prefix", "add prefix, which may be \"\"");
         } else if (expression && mapping.hasNonNull("prefix")) {
-            findings.error(where, "an expression takes no prefix", "put the prefix into the expression");
+            findings.error(where, "an expression cannot have a prefix", "put the prefix into the expression");
         }
     }
 
@@ -180,7 +180,7 @@ final class AuthenticationCheck implements Check {
         } else if (draft.binaries() == null && !(enabled && (paths.isEmpty() || paths.containsAll(OPEN)))) {
             findings.error(
                     where,
-                    "the probes of the apiserver's pod and joins by a token need three paths without a login",
+                    "the apiserver's health probes and joins with a bootstrap token need anonymous access to three paths",
                     "allow at least these: " + CONDITIONS);
         } else if (!enabled && !paths.isEmpty()) {
             findings.error(where, "conditions need enabled: true", "set it, or remove the conditions");
@@ -233,7 +233,7 @@ final class AuthenticationCheck implements Check {
             findings.error(
                     where,
                     "the text is not just certificates in PEM form",
-                    "give the text of the authority's certificate, not its path, and without its key");
+                    "give the text of the CA certificate, not its path, and without its key");
         }
     }
 

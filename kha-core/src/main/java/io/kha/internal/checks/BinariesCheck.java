@@ -30,7 +30,7 @@ final class BinariesCheck implements Check {
         if (draft.etcd().mode() == Etcd.Mode.CONTAINER) {
             findings.error(
                     "etcd",
-                    "etcd is to run in containers, but a cluster from binaries has units",
+                    "etcd is set to run in containers, but a cluster from binaries uses systemd units",
                     "remove etcd's mode");
         }
         if (!draft.kubeadm().ignorePreflight().isEmpty()) {
@@ -40,12 +40,12 @@ final class BinariesCheck implements Check {
         if (binaries.isPlainHttp()) {
             findings.warning(
                     "binaries.plainHttp",
-                    "whoever reaches etcd's ports, or before Kubernetes 1.20 a master's port 8080, owns the cluster",
+                    "anyone who can reach etcd's ports (or a master's port 8080, before Kubernetes 1.20) has full control of the cluster",
                     "remove plainHttp, unless the network is yours alone");
         }
         binaries.dnsImage().ifPresent(image -> findings.image("binaries.dnsImage", image));
         if (!binaries.hasDns() && binaries.dnsImage().isPresent()) {
-            findings.error("binaries.dnsImage", "the cluster is to have no DNS", "remove dnsImage or withoutDns");
+            findings.error("binaries.dnsImage", "a DNS image is set, but the cluster's DNS is turned off", "remove dnsImage or withoutDns");
         }
         packages(binaries.packages(), draft, findings);
         binaries.flanneld().ifPresent(version -> flanneld(version, draft, findings));
@@ -56,7 +56,7 @@ final class BinariesCheck implements Check {
         if (!names.isEmpty() && !(draft.programs() instanceof Programs.Present)) {
             findings.error(
                     "binaries.packages",
-                    "the programs have a second source",
+                    "binaries.packages and programs both name a source for the Kubernetes binaries",
                     "set " + findings.syntax(Remedy.SET_PRESENT) + ", or remove the packages");
         }
         names.stream()
@@ -76,13 +76,13 @@ final class BinariesCheck implements Check {
             findings.warning(
                     where,
                     "flanneld " + version + " may add no rule for forwarding, and Docker drops forwarded packets",
-                    "use 0.10.0 or later, or accept the pods' network in the chain FORWARD");
+                    "use 0.10.0 or later, or accept the pod network in the chain FORWARD");
         }
         if (draft.uses(Engine.CONTAINERD)) {
             findings.error(
                     where,
-                    "flanneld as a unit connects Docker's bridges, but the runtime is containerd",
-                    "remove flanneld; flannel then runs in pods");
+                    "flanneld as a systemd unit works only with Docker, but the runtime is containerd",
+                    "remove flanneld, so that flannel runs in pods");
         }
         var network = draft.network();
         if (network != null
@@ -91,13 +91,13 @@ final class BinariesCheck implements Check {
                         || network.image().or(network::pluginImage).isPresent())) {
             findings.error(
                     where,
-                    "flanneld as a unit needs the network flannel, with IPv4 and without images",
+                    "flanneld as a systemd unit needs the network flannel, with IPv4 and without images",
                     "set " + findings.syntax(Remedy.SET_FLANNEL));
         }
         findings.warning(
                 where,
                 "every node can read and change all of etcd, the cluster's Secrets too",
-                "remove flanneld unless you trust all nodes; flannel then runs in pods");
+                "remove flanneld unless you trust all nodes (flannel then runs in pods)");
     }
 
     private static void flags(Kubeadm.Component component, Draft draft, Findings findings) {
@@ -106,13 +106,13 @@ final class BinariesCheck implements Check {
             if (OWN.contains(flag) && !(flag.equals("config") && component == Kubeadm.Component.SCHEDULER)
                     || flag.equals("secure-port") && component == Kubeadm.Component.APISERVER) {
                 findings.error(
-                        where, "the flag " + flag + " follows from the rest of the definition", "remove the flag");
+                        where, "the flag " + flag + " is set by kha from the rest of the definition", "remove the flag");
             } else if (draft.version()
                     .filter(v -> new AcceptedSettings(v).removedFlags(component).contains(flag))
                     .isPresent()) {
                 findings.error(
                         where,
-                        "the program no longer has the flag " + flag + " in Kubernetes " + draft.kubernetes(),
+                        "the component no longer has the flag " + flag + " in Kubernetes " + draft.kubernetes(),
                         "remove the flag");
             }
         }

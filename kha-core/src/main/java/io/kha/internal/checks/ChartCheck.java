@@ -75,13 +75,13 @@ final class ChartCheck {
         if (!Files.isRegularFile(path) && !Files.isRegularFile(path.resolve("Chart.yaml"))) {
             findings.missing(
                     where,
-                    Shown.quoted(path.toString()) + " is neither a file nor a folder with Chart.yaml",
-                    "give a chart's archive or folder; or its name together with a repository and a version");
+                    Shown.quoted(path.toString()) + " is neither a file nor a directory with Chart.yaml",
+                    "give a chart's archive or directory; or its name together with a repository and a version");
         } else if (Files.isRegularFile(path) && path.toString().matches("(?is).*\\.(ya?ml|json)")) {
             findings.error(
                     where,
                     Shown.quoted(path.toString()) + " is not the archive of a chart",
-                    "give the folder that has Chart.yaml, or an archive from `helm package`; give plain objects as manifests");
+                    "give the directory that has Chart.yaml, or an archive from `helm package`; give plain objects as manifests");
         }
     }
 
@@ -119,7 +119,7 @@ final class ChartCheck {
             findings.error(
                     where,
                     "the secret for " + Shown.quoted(path) + " is empty",
-                    "check where it comes from; if an empty text is meant, give it among the values");
+                    "check the secret's source; if you mean an empty string, put it in the plain values");
         }
         var value = values;
         boolean taken = chart.secretValues().keySet().stream().anyMatch(other -> other.startsWith(path + "."));
@@ -135,7 +135,7 @@ final class ChartCheck {
                                 + (malformed
                                         ? " is not a path of keys and [indexes]"
                                         : " names an item that the values lack"),
-                        "write a path such as auth.password or users[0].key; the values need each such item, at least as ''");
+                        "write a path such as auth.password or users[0].key (each list item must already exist in the values, at least as '')");
                 return;
             }
         }

@@ -30,7 +30,7 @@ final class CloudCheck implements Check {
         if (VersionCheck.lacks(draft, Release::isMaintained)) {
             findings.error(
                     WHERE,
-                    "kha has no cloud provider for Kubernetes before 1.15",
+                    "kha does not support a cloud provider for Kubernetes before 1.15",
                     "use a later version, or remove cloudProvider");
         }
         if (!cloud.trouble().isEmpty()) {
@@ -53,7 +53,7 @@ final class CloudCheck implements Check {
                     || pool.kubelet().containsKey("providerID")) {
                 findings.error(
                         "pools[" + i + "]",
-                        "cloudProvider gives the kubelets their provider and their ids already",
+                        "cloudProvider already sets the kubelets' cloud provider and provider IDs",
                         "remove these settings from the pool");
             }
         }
@@ -68,7 +68,7 @@ final class CloudCheck implements Check {
         if (!unnamed.isEmpty()) {
             findings.error(
                     WHERE,
-                    "the cloud's controller cannot find the machines of nodes that are named after their addresses: "
+                    "the cloud controller manager cannot find the machines of nodes that are named after their addresses: "
                             + String.join(", ", unnamed),
                     "give these hosts the names that their machines have in the cloud, or their ids: "
                             + findings.syntax(Remedy.PROVIDER_ID));

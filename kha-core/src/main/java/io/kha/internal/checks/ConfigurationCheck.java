@@ -72,7 +72,7 @@ final class ConfigurationCheck implements Check {
                 findings.error(
                         ADMISSION,
                         "the plugin " + Shown.quoted(name)
-                                + " comes twice, and the apiserver would read only the first",
+                                + " is listed twice, and the apiserver would read only the first",
                         "give each plugin once");
             } else if (OFF.contains(name) && !List.of(enabled.split(",")).contains(name)) {
                 findings.warning(

@@ -33,8 +33,8 @@ final class ContainerdSettingsCheck implements Check {
                 .filter(path -> path.startsWith(ContainerdConfig.DROP_INS) && !ContainerdConfig.isDropIn(path))
                 .forEach(path -> findings.warning(
                         "system.files." + Shown.plain(path),
-                        "containerd imports only " + ContainerdConfig.DROP_INS + "*.toml, and so not this file",
-                        "name a drop-in like that, and put other files into another folder"));
+                        "containerd imports only " + ContainerdConfig.DROP_INS + "*.toml, so it ignores this file",
+                        "give a drop-in a name that matches this pattern, and put other files into another directory"));
     }
 
     private static void settings(String where, ContainerdSettings settings, Draft draft, Findings findings) {
@@ -46,18 +46,18 @@ final class ContainerdSettingsCheck implements Check {
         }
         settings.root().ifPresent(root -> {
             if (root.length() > 1 && root.endsWith("/")) {
-                findings.error(where + ".root", Shown.quoted(root) + " ends in a slash", "write the folder without it");
+                findings.error(where + ".root", Shown.quoted(root) + " ends in a slash", "remove the trailing slash");
             } else if (!PATH.matcher(root).matches()) {
                 findings.error(
                         where + ".root",
-                        Shown.quoted(root) + " is not the path of a folder",
+                        Shown.quoted(root) + " is not the path of a directory",
                         "write an absolute path of letters, digits and _.@+-, such as /data/containerd");
             } else if (TAKEN.matcher(root).matches()
                     || (root + "/").startsWith(draft.etcd().dataDir() + "/")) {
                 findings.error(
                         where + ".root",
                         "containerd cannot keep its data in " + root,
-                        "choose a folder of its own, such as /data/containerd");
+                        "choose a dedicated directory, such as /data/containerd");
             }
         });
         settings.runtimes().forEach((name, what) -> {
@@ -65,12 +65,12 @@ final class ContainerdSettingsCheck implements Check {
             if (!NAME.matcher(name).matches() || name.equals("runc")) {
                 findings.error(
                         place,
-                        Shown.quoted(name) + " cannot be the name of a further runtime",
-                        "use lower-case letters, digits and dashes, and another name than runc");
+                        Shown.quoted(name) + " cannot be the name of an additional runtime",
+                        "use lower-case letters, digits and dashes, and a name other than runc");
             } else if (!PATH.matcher(what).matches() && !SHIM.matcher(what).matches()) {
                 findings.error(
                         place,
-                        Shown.quoted(what) + " is neither the path of a program nor the type of a shim",
+                        Shown.quoted(what) + " is neither the path of a binary nor the type of a shim",
                         "write a path such as /usr/bin/crun, or a type such as io.containerd.runsc.v1");
             }
         });

@@ -46,7 +46,7 @@ final class Corrections {
     static String web(String text) {
         return withScheme("https", text.replaceFirst("[?#].*", ""))
                 .map("write "::concat)
-                .orElse("give an address that begins with https:// or http://, without blanks");
+                .orElse("give an address that begins with https:// or http://, without spaces");
     }
 
     static String proxy(String text) {

@@ -32,7 +32,7 @@ final class DnsCheck implements Check {
         if (binaries != null && !binaries.hasDns()) {
             findings.error(
                     "dns",
-                    "the cluster has no DNS that could take these settings",
+                    "the cluster has no DNS to apply these settings to",
                     "remove dns, or let binaries install the DNS");
         } else if (VersionCheck.lacks(draft, Release::hasCoreDns)) {
             findings.error(
@@ -70,7 +70,7 @@ final class DnsCheck implements Check {
             if (!RESOURCES.contains(name)) {
                 findings.error(
                         where,
-                        Shown.quoted(name) + " is no resource of the DNS",
+                        Shown.quoted(name) + " is not a resource that can be set for CoreDNS",
                         "use " + String.join(", ", RESOURCES));
             } else if (amount.isEmpty()) {
                 findings.error(
@@ -109,7 +109,7 @@ final class DnsCheck implements Check {
     private static void servers(String where, List<String> servers, Draft draft, Findings findings) {
         if (servers.size() > MOST_SERVERS) {
             findings.error(
-                    where, "CoreDNS takes " + MOST_SERVERS + " servers at most, not " + servers.size(), "remove some");
+                    where, "CoreDNS accepts " + MOST_SERVERS + " servers at most, not " + servers.size(), "remove some");
         }
         var own = Ip.network(draft.serviceSubnet()).map(subnet -> draft.clusterDns());
         for (var server : servers) {
@@ -118,7 +118,7 @@ final class DnsCheck implements Check {
                 findings.error(
                         where,
                         Shown.quoted(server) + " is not the address of a name server",
-                        "write it as 10.0.0.2, 10.0.0.2:5353 or [fd00::2]:5353; CoreDNS takes no names here");
+                        "write it as 10.0.0.2, 10.0.0.2:5353 or [fd00::2]:5353 (CoreDNS does not accept host names here)");
             } else if (address.get().isLoopback() || own.equals(address.map(IPAddress::toCanonicalString))) {
                 findings.error(
                         where,

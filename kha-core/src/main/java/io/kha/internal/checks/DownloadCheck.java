@@ -32,8 +32,8 @@ final class DownloadCheck implements Check {
         if (draft.version().filter(version -> !Artifacts.existFor(version)).isPresent()) {
             findings.error(
                     WHERE,
-                    "kha downloads programs only for Kubernetes 1.24 and later",
-                    "remove downloads, and name the source of the programs");
+                    "kha downloads binaries only for Kubernetes 1.24 and later",
+                    "remove downloads, and name the source of the binaries");
         }
         downloads.mirror().ifPresent(address -> address(WHERE + ".mirror", address, findings));
         downloads.sites().forEach((site, address) -> {
@@ -51,15 +51,15 @@ final class DownloadCheck implements Check {
                 .filter(Files::isDirectory)
                 .ifPresent(folder -> findings.error(
                         WHERE + ".bundle",
-                        Shown.quoted(folder.toString()) + " is a folder",
-                        "name the bundle's file, also if it is still to be written"));
+                        Shown.quoted(folder.toString()) + " is a directory",
+                        "name the bundle's file, even if it does not exist yet"));
         downloads
                 .bundle()
                 .filter(file -> !Files.exists(file) && lacksManifest(draft))
                 .ifPresent(file -> findings.error(
                         WHERE + ".bundle",
-                        Shown.quoted(file.toString()) + " does not exist, so kha has asked the URLs of the manifests",
-                        "without Internet, copy the bundle there"));
+                        Shown.quoted(file.toString()) + " does not exist, so kha tried to download the manifests from their URLs",
+                        "on an air-gapped machine, copy the bundle to this path"));
         login(downloads, findings);
         downloads.proxy().ifPresent(proxy -> AccessCheck.proxy(WHERE + ".proxy", proxy, findings));
         downloads.versions().forEach((component, version) -> version(component, version, findings));
@@ -85,8 +85,8 @@ final class DownloadCheck implements Check {
         if (address.contains("@")) {
             findings.error(
                     where,
-                    "the address contains a login",
-                    "remove the login from the address, and set " + findings.syntax(Remedy.USER_AND_PASSWORD));
+                    "the address contains credentials",
+                    "remove the credentials from the address, and set " + findings.syntax(Remedy.USER_AND_PASSWORD));
         } else if (!NameForms.web(address)) {
             findings.error(
                     where,
@@ -104,7 +104,7 @@ final class DownloadCheck implements Check {
         var mirrors = Stream.concat(downloads.mirror().stream(), downloads.sites().values().stream())
                 .toList();
         if (mirrors.isEmpty()) {
-            findings.error(WHERE + ".user", "a login is given, but no mirror", "set the mirror, or remove the login");
+            findings.error(WHERE + ".user", "credentials are given, but no mirror", "set the mirror, or remove the credentials");
         } else if (mirrors.stream().anyMatch(address -> address.startsWith("http:"))) {
             findings.warning(
                     WHERE + ".password", "the password goes to a mirror without encryption", "use an https address");
@@ -115,7 +115,7 @@ final class DownloadCheck implements Check {
         if (!Artifact.components().contains(component)) {
             findings.error(
                     WHERE + ".versions",
-                    Shown.quoted(component) + " is not a component with a version of its own",
+                    Shown.quoted(component) + " is not a component whose version can be set separately",
                     "name one of " + String.join(", ", Artifact.components()));
         } else if (!version.matches("(0|[1-9]\\d{0,3})(\\.(0|[1-9]\\d{0,3})){2}")) {
             findings.error(

@@ -61,7 +61,7 @@ final class DualStackCheck implements Check {
         boolean second = address.isIPv6() == family.equals("IPv6");
         if (!second) {
             findings.error(
-                    where, address + " is of the same family as the hosts' first addresses", "use " + family + " here");
+                    where, address + " is of the same IP family as the hosts' first addresses", "use " + family + " here");
         }
         return second;
     }
@@ -115,7 +115,7 @@ final class DualStackCheck implements Check {
                 findings.warning(
                         ADDRESSES,
                         "the leaving host " + name + " has no " + family + " address, so its pods may lose " + family
-                                + " before they are drained, and firewalld goes on trusting that address",
+                                + " before they are drained, and firewalld keeps trusting that address",
                         "if the host is a node, " + remedy(name, findings));
             }
         }
@@ -131,20 +131,20 @@ final class DualStackCheck implements Check {
                 .ifPresent(version -> findings.error(
                         WHERE,
                         "Kubernetes " + version + " has no stable dual stack",
-                        "use Kubernetes 1.23 or later, or one family"));
+                        "use Kubernetes 1.23 or later, or one IP family"));
         if (draft.cloudProvider() != null && VersionCheck.lacks(draft, Release::cloudTakesTwoAddresses)) {
             findings.error(
                     WHERE,
                     "before Kubernetes 1.29, a kubelet with a cloud provider refuses two addresses",
-                    "use Kubernetes 1.29 or later, or one family");
+                    "use Kubernetes 1.29 or later, or one IP family");
         }
         if (draft.binaries() != null && draft.binaries().flanneld().isPresent()) {
-            findings.error(WHERE, "flanneld as a unit has only IPv4", "remove flanneld; flannel then runs in pods");
+            findings.error(WHERE, "flanneld as a systemd unit supports only IPv4", "remove flanneld, so that flannel runs in pods");
         }
         if (draft.kubeadm().extraArgs(Component.CONTROLLER_MANAGER).containsKey("node-cidr-mask-size")) {
             findings.error(
                     WHERE,
-                    "kube-controller-manager refuses the flag node-cidr-mask-size in a cluster with two families",
+                    "kube-controller-manager refuses the flag node-cidr-mask-size in a dual-stack cluster",
                     "remove the flag, and set nodePrefix of the network and of dualStack");
         }
         var network = draft.network();
@@ -153,8 +153,8 @@ final class DualStackCheck implements Check {
                 && !NetworkChart.texts(network).contains(dual.podSubnet())) {
             findings.warning(
                     "network." + network.name(),
-                    "the manifest does not name the pods' second network " + Shown.plain(dual.podSubnet()),
-                    "turn on both families in the manifest; unless the network uses the podCIDRs of each node, write the second network there");
+                    "the manifest does not name the second pod CIDR " + Shown.plain(dual.podSubnet()),
+                    "turn on both IP families in the manifest, and write the second pod CIDR there unless the CNI plugin uses each node's podCIDRs");
         }
     }
 }

@@ -25,7 +25,7 @@ final class EndpointCheck implements Check {
             if (draft.masters().size() > 1) {
                 findings.error(
                         "endpoint",
-                        "several masters need a common address",
+                        "several masters need a common address for the Kubernetes API",
                         "set an endpoint, for example "
                                 + findings.syntax(Remedy.SET_VIP)
                                 + ", or in a cloud " + findings.syntax(Remedy.NODE_PROXY));
@@ -59,7 +59,7 @@ final class EndpointCheck implements Check {
                     .forEach(master -> findings.warning(
                             "endpoint",
                             endpoint.address() + " is the address of " + Shown.plain(master.name())
-                                    + ", so the API fails with that master",
+                                    + ", so the API is unavailable when that master fails",
                             "use the address of a load balancer, or " + findings.syntax(Remedy.ANY_VIP)));
         }
     }
@@ -131,7 +131,7 @@ final class EndpointCheck implements Check {
             if (at.get().isIPv4() != address.isIPv4()) {
                 findings.error(
                         "endpoint",
-                        address + " is not of the same family as the masters' addresses",
+                        address + " is not of the same IP family as the masters' addresses",
                         "use IPv4 for both, or IPv6 for both");
             } else if (given) {
                 findings.error(

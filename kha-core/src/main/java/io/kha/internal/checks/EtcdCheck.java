@@ -95,7 +95,7 @@ final class EtcdCheck implements Check {
         if (!etcd.equals(Etcd.stacked().dataDir(etcd.dataDir()).extraArgs(etcd.extraArgs()))) {
             findings.error(
                     "etcd",
-                    "a stacked etcd has kubeadm's members, image and ports",
+                    "kubeadm chooses the members, image and ports of a stacked etcd",
                     "set only dataDir and extraArgs, or " + external);
         }
         if (draft.binaries() != null) {
@@ -112,7 +112,7 @@ final class EtcdCheck implements Check {
         if (etcd.containers(runtime) && etcd.programs().isPresent()) {
             findings.error(
                     "etcd.programs",
-                    "etcd runs in containers, which use the programs of their image",
+                    "etcd runs in containers, which use the binaries in their image",
                     "remove programs, or use " + findings.syntax(Remedy.ETCD_UNIT));
         } else if (!etcd.containers(runtime) && etcd.image().isPresent()) {
             findings.error(
@@ -128,7 +128,7 @@ final class EtcdCheck implements Check {
                 findings.missing(
                         "etcd.programs",
                         program + " is not in " + Shown.quoted(folder.toString()),
-                        "give a folder that holds etcd and etcdctl");
+                        "give a directory that holds etcd and etcdctl");
             }
         }
     }
@@ -148,12 +148,12 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd.dataDir",
                     dir + " is used for other files",
-                    "use a folder for etcd alone, such as /var/lib/etcd");
+                    "use a directory for etcd alone, such as /var/lib/etcd");
         } else if (isVolatile(dir)) {
             findings.error(
                     "etcd.dataDir",
                     dir + " does not survive a reboot",
-                    "use a folder on a disk, such as /var/lib/etcd");
+                    "use a directory on a disk, such as /var/lib/etcd");
         }
     }
 }

@@ -70,7 +70,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
                 findings.error(
                         "maintenance.hostUpdate",
                         "the update may reboot the host of " + url
-                                + ", and kha does not guard the quorum of an existing etcd",
+                                + ", and kha does not protect the quorum of an existing etcd",
                         "remove hostUpdate, and update the hosts yourself");
             }
         }
@@ -81,7 +81,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
         path("certFile", etcd.certFile(), findings);
         path("keyFile", etcd.keyFile(), findings);
         if (Stream.of(etcd.caFile(), etcd.certFile(), etcd.keyFile()).distinct().count() < 3) {
-            findings.error(WHERE, "two of caFile, certFile and keyFile are the same", "give each its own path");
+            findings.error(WHERE, "two of caFile, certFile and keyFile are the same", "give each file a different path");
         }
     }
 
@@ -96,14 +96,14 @@ record ExistingEtcdCheck(Instant now) implements Check {
 
     private void credentials(ExistingEtcd.Credentials given, Findings findings) {
         var where = WHERE + ".credentials";
-        var remedy = "give etcd's authority, a client's certificate and its key, in PEM form";
+        var remedy = "give etcd's CA certificate, a client certificate and its key, in PEM form";
         if (!given.trouble().isEmpty()) {
             findings.error(where, Shown.plain(given.trouble()), remedy);
             return;
         }
         try {
             if (CertificateText.read(given.authority()).isEmpty()) {
-                findings.error(where, "the authority has no certificate", remedy);
+                findings.error(where, "no CA certificate is given", remedy);
             }
             if (!LeafCheck.isFor(given.certificate(), given.key())) {
                 findings.error(where, "the key does not match the client's certificate", remedy);
@@ -122,7 +122,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
         if (!draft.etcd().equals(Etcd.existing(any -> etcd))) {
             findings.error(
                     "etcd",
-                    "kha does not run an existing etcd, so its other settings of etcd have no effect",
+                    "kha does not run an existing etcd, so the other etcd settings have no effect",
                     "remove them, or " + own);
         }
         if (draft.binaries() != null) {
@@ -134,14 +134,14 @@ record ExistingEtcdCheck(Instant now) implements Check {
         if (draft.pki().etcdCa().isPresent()) {
             findings.error(
                     "pki.etcdCa",
-                    "kha signs nothing for an existing etcd",
+                    "kha signs no certificates for an existing etcd",
                     "remove etcdCa, and give the client's certificate in " + WHERE + ".credentials");
         }
         Stream.of("etcd-servers", "etcd-cafile", "etcd-certfile", "etcd-keyfile")
                 .filter(draft.kubeadm().extraArgs(Kubeadm.Component.APISERVER)::containsKey)
                 .forEach(flag -> findings.error(
                         "kubeadm.extraArgs.apiserver",
-                        flag + " would replace what " + WHERE + " says",
+                        flag + " would override " + WHERE,
                         "remove the flag"));
     }
 }

@@ -48,9 +48,9 @@ final class FilesCheck implements Check {
         if (files.size() > MOST_FILES || bytes > MOST_MIB << 20) {
             findings.error(
                     "system.files",
-                    "these are more than " + MOST_FILES + " files or " + MOST_MIB
+                    "the definition has more than " + MOST_FILES + " files or " + MOST_MIB
                             + " MiB, and a backup could not hold them",
-                    "bring large or many files to hosts as packages");
+                    "install large or numerous files on the hosts as packages");
         }
         files.forEach((path, file) -> {
             var where = "system.files." + Shown.plain(path);
@@ -58,7 +58,7 @@ final class FilesCheck implements Check {
             if (!PATH.matcher(path).matches()) {
                 findings.error(
                         where,
-                        Shown.quoted(path) + " is not the path of a file in a folder",
+                        Shown.quoted(path) + " is not the path of a file in a directory",
                         "write an absolute path of letters, digits and _.@:+-, such as /etc/sysctl.d/90-own.conf");
             } else if (draft.images().mirrors().keySet().stream()
                     .anyMatch(registry -> path.endsWith(RegistryHosts.path("", registry)))) {
@@ -82,9 +82,9 @@ final class FilesCheck implements Check {
                 findings.error(
                         where,
                         "kha, Kubernetes or the system writes to " + path,
-                        "choose another path; a file for the control plane belongs into kubeadm.files");
+                        "choose another path; a file for the control plane belongs in kubeadm.files");
             } else if (files.keySet().stream().anyMatch(other -> other.startsWith(path + "/"))) {
-                findings.error(where, path + " is also the folder of another file", "remove one of the two");
+                findings.error(where, path + " is also the directory of another file", "remove one of the two");
             }
             content(where, file, findings);
         });
@@ -97,12 +97,12 @@ final class FilesCheck implements Check {
             var where = "kubeadm.files." + word + "." + Shown.plain(name);
             ApiserverCheck.offered(where, draft, findings);
             if (program == Component.KUBELET) {
-                findings.error(where, "the kubelet reads the files of its host", "put the file into system.files");
+                findings.error(where, "the kubelet does not run in a pod, and reads files directly from its host", "put the file into system.files");
             } else if (!name.matches(NAME) || name.startsWith(ControlPlaneFiles.OWN)) {
                 findings.error(
                         where,
                         Shown.quoted(name) + " cannot be the name of a file",
-                        "use letters, digits and _.- without a folder, and do not begin with " + ControlPlaneFiles.OWN);
+                        "use letters, digits and _.- without a directory, and do not begin with " + ControlPlaneFiles.OWN);
             }
             content(where, file, findings);
         });
@@ -114,8 +114,8 @@ final class FilesCheck implements Check {
                 .filter(path -> files.keySet().stream().noneMatch(name -> path.equals(Kubeadm.path(program, name))))
                 .forEach(path -> findings.error(
                         "kubeadm.extraArgs." + word + "." + Shown.plain(flag),
-                        Shown.quoted(path) + " is not among the files of this program",
-                        "add the file to the program's kubeadm.files, and name it " + Kubeadm.path(program, "NAME"))));
+                        Shown.quoted(path) + " is not among the files of this component",
+                        "add the file to the component's kubeadm.files, and name it " + Kubeadm.path(program, "NAME"))));
     }
 
     private static void content(String where, ConfigFile file, Findings findings) {
@@ -135,9 +135,9 @@ final class FilesCheck implements Check {
             findings.error(
                     where,
                     "the secret is empty",
-                    "check where it comes from; if an empty file is meant, give it as a text");
+                    "check the secret's source; if you mean an empty file, give it as plain text");
         } else if (file.content().size() >= Read.File.LIMIT) {
-            findings.error(where, "the file has 1 MiB or more", "bring large files to hosts as packages");
+            findings.error(where, "the file has 1 MiB or more", "install large files on the hosts as packages");
         }
         if (!file.mode().matches("0[0-7]{3}")) {
             findings.error(

@@ -32,7 +32,7 @@ final class HardeningCheck implements Check {
         if (draft.binaries() != null && draft.binaries().isPlainHttp()) {
             findings.error(
                     WHERE,
-                    "with plainHttp etcd has no TLS, which the benchmark demands",
+                    "with plainHttp etcd has no TLS, which the CIS benchmark requires",
                     "remove plainHttp or hardening");
         }
         if (draft.kubeadm().certificatesDir().isPresent()) {
@@ -91,7 +91,7 @@ final class HardeningCheck implements Check {
         if (PodSecurity.ofInfrastructure(draft).contains("default")) {
             findings.warning(
                     WHERE,
-                    "the pods' network or the cloud's controller runs in the namespace default, which so has no pod security standard",
+                    "the pod network or the cloud controller manager runs in the namespace default, which therefore gets no pod security standard",
                     "install it in another namespace, such as kube-system");
         }
     }
@@ -102,7 +102,7 @@ final class HardeningCheck implements Check {
             findings.warning(
                     WHERE,
                     "kha does not run this etcd, and so does not harden it",
-                    "see to its user, its folder and its flags yourself (CIS 1.1.7, 1.1.8, 1.1.11, 1.1.12, and section 2)");
+                    "harden etcd's user, data directory and flags yourself (CIS 1.1.7, 1.1.8, 1.1.11, 1.1.12, and section 2)");
             return;
         }
         draft.kubeadm().patches().forEach((name, text) -> {
@@ -160,7 +160,7 @@ final class HardeningCheck implements Check {
                 .filter(rule -> rule.isContradicted(flags, fields))
                 .forEach(rule -> findings.warning(
                         where,
-                        "with hardening, " + rule.words(flags) + ", but the definition's own value stays",
+                        "with hardening, " + rule.words(flags) + ", but the definition's value overrides that",
                         "correct or remove the " + rule.name(flags) + ", unless you accept this exception"));
     }
 }

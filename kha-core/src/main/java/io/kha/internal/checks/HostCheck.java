@@ -139,7 +139,7 @@ final class HostCheck implements Check {
             } else if (address.isPresent() && address.get().isIPv4() != first.isIPv4()) {
                 findings.error(
                         named.where(),
-                        address.get() + " is not of the same family as " + first,
+                        address.get() + " is not of the same IP family as " + first,
                         "use IPv4 for all hosts, or IPv6 for all");
             }
         }
@@ -162,7 +162,7 @@ final class HostCheck implements Check {
                 findings.error(
                         named.where(),
                         Shown.plain(named.host().address()) + " is also the address of " + sameAddress.where(),
-                        "name the host in one place only; a new host at an old address needs no entry in leaving");
+                        "name the host in one place only (a new host at an old address needs no entry in leaving)");
             } else if (sameAddress != null && sameAddress.host().equals(named.host())) {
                 duplicate(sameAddress, named, findings);
             } else if (sameAddress != null) {

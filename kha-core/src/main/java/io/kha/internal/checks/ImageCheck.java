@@ -36,7 +36,7 @@ final class ImageCheck implements Check {
                 .filter(YesNo::declines)
                 .ifPresent(r -> findings.error(
                         "images.repository",
-                        Shown.quoted(r) + " would be the name of a registry",
+                        Shown.quoted(r) + " would be used as the name of a registry, and does not turn the setting off",
                         "remove the setting to use Kubernetes' own registry"));
         int i = 0;
         for (Path path : draft.images().archives()) {
@@ -64,16 +64,16 @@ final class ImageCheck implements Check {
             findings.error(
                     where,
                     "Docker has mirrors only for docker.io, not for " + registry,
-                    "remove this mirror, and name the images at the mirror instead: "
+                    "remove this mirror, and use the mirror's host in the image names ("
                             + findings.syntax(Remedy.REPOSITORY)
-                            + " for Kubernetes' own; or use containerd");
+                            + " for the Kubernetes images); or use containerd");
         }
         for (var address : addresses) {
             if (address.contains("@")) { // the part before the @ may have a password
                 findings.error(
                         where,
                         "the address of a mirror contains a user name",
-                        "remove the login from the address, and set it with " + findings.syntax(Remedy.REGISTRY_LOGIN));
+                        "remove the credentials from the address, and set them with " + findings.syntax(Remedy.REGISTRY_LOGIN));
             } else if (!NameForms.web(address)) {
                 findings.error(
                         where,
@@ -82,8 +82,8 @@ final class ImageCheck implements Check {
             } else if (docker.isPresent() && address.indexOf('/', address.indexOf("//") + 2) > 0) {
                 findings.error(
                         where,
-                        "Docker takes no mirror with a path: " + Shown.plain(address),
-                        "use a mirror with a host name of its own, or containerd");
+                        "Docker does not support a mirror with a path: " + Shown.plain(address),
+                        "use a mirror with a dedicated host name, or use containerd");
             }
         }
     }

@@ -30,7 +30,7 @@ final class KubeadmCheck implements Check {
         if (timeout.compareTo(Duration.ofMinutes(5)) < 0 || timeout.compareTo(Duration.ofMinutes(30)) > 0) {
             findings.error(
                     where,
-                    "kubeadm cannot wait "
+                    "kubeadm's timeout cannot be "
                             + (timeout.toMinutes() > 1 && timeout.toSecondsPart() == 0
                                     ? timeout.toMinutes() + " minutes"
                                     : timeout.toSeconds() + " seconds"),
@@ -39,7 +39,7 @@ final class KubeadmCheck implements Check {
         if (draft.binaries() != null) {
             findings.error(where, "a cluster from binaries runs no kubeadm", "remove the setting");
         } else if (VersionCheck.lacks(draft, Release::hasTimeouts)) {
-            findings.error(where, "the limits of kubeadm are fixed before Kubernetes 1.13", "remove the setting");
+            findings.error(where, "kubeadm's timeouts cannot be changed before Kubernetes 1.13", "remove the setting");
         }
     }
 
@@ -106,7 +106,7 @@ final class KubeadmCheck implements Check {
         if (!folder.matches("/etc/kubernetes/(?!(manifests|tmp)$)[\\w-]+")) { // which a reset deletes
             findings.error(
                     where,
-                    Shown.quoted(folder) + " is not a folder of its own in /etc/kubernetes",
+                    Shown.quoted(folder) + " is not a dedicated directory in /etc/kubernetes",
                     "use a path such as /etc/kubernetes/ssl");
         }
         if (draft.binaries() != null
@@ -117,7 +117,7 @@ final class KubeadmCheck implements Check {
                 || !draft.kubeadm().encryptionKeys().isEmpty()) {
             findings.error(
                     where,
-                    "with this folder the apiserver would not see the files of auditPolicy and encryptionKeys",
+                    "with this directory the apiserver would not see the files of auditPolicy and encryptionKeys",
                     "remove certificatesDir");
         }
     }

@@ -35,7 +35,7 @@ final class KubeletServingCheck implements Check {
         if (kubeadm.extraArgs(Component.APISERVER).containsKey(KubeletServing.FLAG)) {
             findings.error(
                     "kubeadm.extraArgs.apiserver." + KubeletServing.FLAG,
-                    KHAS + "sets this flag once all have one",
+                    KHAS + "sets this flag itself once every kubelet has one",
                     "remove the flag");
         }
         fields("kubeadm.kubelet", kubeadm.kubelet(), findings);
@@ -61,8 +61,8 @@ final class KubeletServingCheck implements Check {
             if (checksKubelets(addons.get(i))) {
                 findings.warning(
                         "addons.install[" + i + "]",
-                        "metrics-server will not become ready, because it does not trust kubelets that sign their own certificates",
-                        "set " + KubeletServing.SETTING + " to true, or give it the argument --kubelet-insecure-tls");
+                        "metrics-server will not become ready, because it does not trust self-signed kubelet certificates",
+                        "set " + KubeletServing.SETTING + " to true, or give metrics-server the argument --kubelet-insecure-tls");
             }
         }
     }
@@ -93,7 +93,7 @@ final class KubeletServingCheck implements Check {
                 .forEach(word -> findings.error(
                         where + ".node-ip",
                         KHAS + "cannot know the address that a kubelet chooses for " + word,
-                        "remove the flag; kha sets the host's address"));
+                        "remove the flag, because kha sets the host's address"));
     }
 
     private static void others(

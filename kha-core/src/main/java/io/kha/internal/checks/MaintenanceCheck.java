@@ -22,8 +22,8 @@ final class MaintenanceCheck implements Check {
         if (!most.matches("[1-9][0-9]{0,8}|([1-9][0-9]?|100) ?%")) {
             findings.error(
                     where,
-                    Shown.quoted(most) + " is not a number or a share of workers",
-                    "give a number from 1 on, or a share from 1% to 100%");
+                    Shown.quoted(most) + " is not a number or a percentage of workers",
+                    "give a number of at least 1, or a percentage from 1% to 100%");
         }
     }
 
@@ -32,7 +32,7 @@ final class MaintenanceCheck implements Check {
         if (draft.etcd().existing().isPresent()) {
             findings.error(
                     where,
-                    "kha does not run an existing etcd, so it cannot give its members a timer",
+                    "kha does not run an existing etcd, so it cannot schedule snapshots on its members",
                     "remove snapshots, and let whoever runs that etcd take them");
         }
         // Only then does a calendar repeat it evenly, so that the members keep their distance through reboots.
@@ -51,7 +51,7 @@ final class MaintenanceCheck implements Check {
                     "give a number from 1 to 1000");
         }
         timer.folder().ifPresent(folder -> {
-            var remedy = "use a folder such as /srv/snapshots, or give none";
+            var remedy = "use a directory such as /srv/snapshots, or give none";
             if (!NameForms.path(folder)) {
                 findings.error(
                         where + ".folder",
@@ -82,7 +82,7 @@ final class MaintenanceCheck implements Check {
         var seconds = gate.timeout().toSeconds();
         var text = gate.text();
         if (seconds < 1 || seconds > Duration.ofDays(7).toSeconds()) {
-            findings.error(where, "a gate cannot take " + seconds + " seconds", "give a time from a second to a week");
+            findings.error(where, "a gate's timeout cannot be " + seconds + " seconds", "give a time from a second to a week");
         } else if (gate.kind() == Gate.Kind.JOB && !GateJob.of(gate).isValid()) {
             findings.error(
                     where,
@@ -97,7 +97,7 @@ final class MaintenanceCheck implements Check {
                         || !StandardCharsets.UTF_8.newEncoder().canEncode(text))) {
             findings.error(
                     where,
-                    "the command is empty, has a NUL or half of a character, or has more than 8000 characters",
+                    "the command is empty, contains a NUL or invalid Unicode, or has more than 8000 characters",
                     "give a command, and put a long script into a file on the nodes");
         } else if (gate.kind() == Gate.Kind.COMMAND && !SecretRule.inText(text).isEmpty()) {
             findings.warning(
@@ -115,7 +115,7 @@ final class MaintenanceCheck implements Check {
         if (seconds < 1 || seconds > Duration.ofDays(7).toSeconds()) {
             findings.error(
                     "maintenance.drainTimeout",
-                    "a drain cannot take " + seconds + " seconds",
+                    "the drain timeout cannot be " + seconds + " seconds",
                     "give a time from a second to a week");
         }
         for (int i = 0; i < maintenance.acceptPdbs().size(); i++) {
@@ -135,12 +135,12 @@ final class MaintenanceCheck implements Check {
                 findings.error(
                         "maintenance.hostUpdate",
                         Shown.quoted(name)
-                                + " would be the name of an update, for which every host is drained and updated",
+                                + " would be used as the name of a host update, so every host would be drained and updated",
                         "remove the " + findings.syntax(Remedy.SETTER) + " if you want no update");
             } else if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
                 findings.error(
                         "maintenance.hostUpdate",
-                        Shown.quoted(name) + " is not a name of up to 100 letters, digits, blanks, ., _, : and -",
+                        Shown.quoted(name) + " is not a name of up to 100 letters, digits, spaces, ., _, : and -",
                         "use a name such as 2026-12");
             }
             if (VersionCheck.lacks(draft, Release::isMaintained)) {

@@ -96,13 +96,13 @@ final class NetworkChartCheck implements Check {
                     .filter(key -> key.contains("."))
                     .forEach(key -> findings.error(
                             where(),
-                            "Helm takes " + Shown.quoted(key) + " as one key, which the chart does not have",
+                            "Helm reads " + Shown.quoted(key) + " as one key, which the chart does not have",
                             "write a mapping for each part, as in ipam: {mode: kubernetes}"));
             if (draft.serviceProxy().isKubeProxy() && NetworkValues.replacesKubeProxy(values)) {
                 findings.warning(
                         where(),
                         "the values replace kube-proxy, which the definition still has",
-                        "set serviceProxy to none; on a running cluster, first apply this and delete the DaemonSet kube-proxy");
+                        "set serviceProxy to none (on a running cluster, first apply these values and delete the DaemonSet kube-proxy)");
             }
         }
 
@@ -131,8 +131,8 @@ final class NetworkChartCheck implements Check {
                 if (network.isEmpty() && isNamed()) {
                     findings.error(
                             where(),
-                            path + " has " + Shown.quoted(pool) + " in the place of a pool's network",
-                            "give each pool a network in CIDR form, such as {podSubnet}; Calico's key for it is cidr");
+                            path + " has " + Shown.quoted(pool) + " where the CIDR of an IP pool is expected",
+                            "give each pool a network in CIDR form, such as {podSubnet} (Calico's key for it is cidr)");
                 } else if (families.stream().noneMatch(it -> network.filter(
                                 Ip.network(it.podSubnet()).orElseThrow()::contains)
                         .isPresent())) {
@@ -159,7 +159,7 @@ final class NetworkChartCheck implements Check {
                             .isEmpty()
                     || (isNamed() && NetworkValues.replacesKubeProxy(values));
             var trouble = endpoint instanceof NodeProxy
-                    ? "gives 127.0.0.1 as the API's address to pods that have a network of their own"
+                    ? "gives 127.0.0.1 as the API's address to pods that do not use hostNetwork"
                     : NetworkValues.isName(endpoint) && !values.has("dnsConfig")
                             ? "asks the cluster's DNS for the endpoint's name, before there is a network"
                             : "";
@@ -169,7 +169,7 @@ final class NetworkChartCheck implements Check {
                             .filter(it -> !it.atLeast(3, 32))
                             .isPresent()) {
                 var what = "without kube-proxy, Calico before 3.32 " + trouble;
-                var remedy = "use Calico 3.32 or later, an endpoint with an IP address of its own, or kube-proxy";
+                var remedy = "use Calico 3.32 or later, an endpoint with a dedicated IP address, or kube-proxy";
                 if (isNamed()) {
                     findings.error("network.calico", what, remedy);
                 } else {

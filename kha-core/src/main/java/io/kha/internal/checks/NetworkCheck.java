@@ -152,7 +152,7 @@ final class NetworkCheck implements Check {
         int least = cni.podSubnet().contains(":") || draft.dualStack() != null ? 1280 : 576;
         if (cni.kind() != Cni.Kind.BRIDGE) {
             findings.error(
-                    "network.mtu", "the MTU is a setting of the bridge, but the network is another", "remove it");
+                    "network.mtu", "the MTU can be set only for the bridge network, which this cluster does not use", "remove it");
         } else if (mtu < least || mtu > 65_535) {
             findings.error(
                     "network.mtu", "pods cannot have an MTU of " + mtu, "give a number from " + least + " to 65535");
@@ -169,11 +169,11 @@ final class NetworkCheck implements Check {
                     where,
                     Shown.quoted(chart.version().replaceFirst("^v", "")) + " is not a release of " + project,
                     "give all three parts of its version, such as " + project.example()
-                            + (chart.version().contains("/") ? ", and the pods' network as podSubnet" : ""));
+                            + (chart.version().contains("/") ? ", and the pod network as podSubnet" : ""));
         } else if (version.get().compareTo(project.oldest()) < 0) {
             findings.error(
                     where,
-                    "kha knows the values of " + project + " from " + project.oldest() + " on, and not those of "
+                    "kha supports the chart values of " + project + " from " + project.oldest() + " on, but the version is "
                             + version.get(),
                     "use a later release, or give the chart with your own values: "
                             + findings.syntax(Remedy.NETWORK_CHART));
@@ -192,8 +192,8 @@ final class NetworkCheck implements Check {
                 && !PodSubnetPlaced.in(NetworkChart.texts(cni), cni).found()) {
             findings.warning(
                     "network." + cni.name(),
-                    "the manifest has no place that kha knows for the pods' network " + cni.podSubnet(),
-                    "if the network does not use the podCIDR of each node, write {podSubnet} where the manifest names its own");
+                    "kha cannot find where the manifest sets the pod CIDR " + cni.podSubnet(),
+                    "if the CNI plugin does not use each node's podCIDR, write {podSubnet} in place of the pod CIDR in the manifest");
         }
     }
 
@@ -216,8 +216,8 @@ final class NetworkCheck implements Check {
         if (families.equals(Set.of(!network.isIPv4()))) { // HostCheck reports hosts of both families
             findings.error(
                     where,
-                    network + " is not of the same family as the hosts' addresses",
-                    "use IPv4 for all, or IPv6 for all; the other family belongs into "
+                    network + " is not of the same IP family as the hosts' addresses",
+                    "use IPv4 for all, or IPv6 for all; the other family belongs in "
                             + findings.syntax(Remedy.DUAL_STACK));
             return;
         }

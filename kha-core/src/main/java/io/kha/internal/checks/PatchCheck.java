@@ -74,7 +74,7 @@ final class PatchCheck implements Check {
                     findings.error(
                             where,
                             "the patch adds a container without an image",
-                            "to change the program's container, give it the name " + target);
+                            "to change the component's container, give it the name " + target);
                 }
             }
         }
@@ -83,7 +83,7 @@ final class PatchCheck implements Check {
     private static void replaces(String where, Findings findings) {
         findings.error(
                 where,
-                "the patch replaces the program's image or its command, which has all its flags",
+                "the patch replaces the component's image or its command, which has all its flags",
                 "set flags in extraArgs and the image in images.repository; change other fields of the container with a strategic patch");
     }
 }

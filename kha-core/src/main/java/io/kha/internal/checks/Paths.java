@@ -15,7 +15,7 @@ final class Paths {
             findings.missing(
                     where,
                     Shown.quoted(path.toString()) + " does not exist or cannot be read",
-                    "give the path of a file or folder of this machine");
+                    "give the path of a file or directory of this machine");
         }
     }
 }

@@ -51,7 +51,7 @@ final class PkiCheck implements Check {
             findings.error(
                     "pki.renewBefore",
                     "certificates are valid for " + pki.leafValidity().toDays() + " days, but renewal is set to "
-                            + pki.renewBefore().toDays() + " days before their end",
+                            + pki.renewBefore().toDays() + " days before they expire",
                     "set renewBefore shorter than leafValidity");
         }
         if (pki.leafValidity().compareTo(pki.caValidity()) > 0) {
@@ -106,8 +106,8 @@ final class PkiCheck implements Check {
         if (pki.clusterCa().or(pki::etcdCa).or(pki::frontProxyCa).isPresent()) {
             findings.error(
                     where,
-                    "somebody else is to sign, but pki gives kha an authority",
-                    "remove signedIn, or the authorities of pki");
+                    "signedIn says that an external CA signs the certificates, but pki also gives kha a CA",
+                    "remove signedIn, or the CAs in pki");
         }
         var keys = new HashMap<PublicKey, String>();
         for (var authority : SignedFolder.AUTHORITIES) {
@@ -119,18 +119,18 @@ final class PkiCheck implements Check {
     }
 
     private void outside(String file, String pem, Pki pki, Map<PublicKey, String> keys, Findings findings) {
-        var remedy = "put the certificate of the authority that signs this folder's requests there, and no other";
+        var remedy = "put exactly one certificate into this file, the certificate of the CA that signs the requests in this directory";
         try {
             var all = CertificateText.read(pem);
             if (all.size() != 1) {
                 findings.error(
                         file,
                         all.isEmpty()
-                                ? "no certificate is there"
+                                ? "the file contains no certificate"
                                 : "the file has " + all.size() + " certificates, and each would be trusted",
                         remedy);
             } else if (all.get(0).getBasicConstraints() < 0 || !signs(all.get(0))) {
-                findings.error(file, "the certificate is no authority's (CA:TRUE, keyCertSign)", remedy);
+                findings.error(file, "the certificate is not a CA certificate (CA:TRUE, keyCertSign)", remedy);
             } else {
                 separate(file, keys.putIfAbsent(all.get(0).getPublicKey(), file), findings);
                 valid(file, all.get(0), pki, findings);

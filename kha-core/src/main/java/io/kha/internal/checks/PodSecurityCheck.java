@@ -46,7 +46,7 @@ final class PodSecurityCheck {
                                 where,
                                 "the add-on " + Shown.plain(other.name()) + " gives " + namespace + " the standard "
                                         + Shown.quoted(its) + ", not " + level,
-                                "give both the same standard, or each a namespace of its own"));
+                                "give both add-ons the same pod security standard, or separate namespaces"));
             }
             var used = addon instanceof Manifests given
                     ? PodSecurity.ofWorkloads(given.text(), given.namespace())
@@ -54,9 +54,9 @@ final class PodSecurityCheck {
             if (!used.isEmpty() && !used.contains(addon.namespace())) {
                 findings.error(
                         where,
-                        "the standard is for " + namespace + ", but the add-on's workloads are in "
+                        "the pod security standard is for " + namespace + ", but the add-on's workloads are in "
                                 + Shown.plain(String.join(", ", used)),
-                        "set the add-on's namespace to theirs");
+                        "set the add-on's namespace to the namespace of its workloads");
             }
             var hardening = draft.hardening();
             if (hardening != null

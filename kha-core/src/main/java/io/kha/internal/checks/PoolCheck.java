@@ -73,7 +73,7 @@ final class PoolCheck implements Check {
                     .sorted()
                     .forEach(setting -> findings.error(
                             setting,
-                            "kha does not keep the labels and taints of nodes before Kubernetes 1.15",
+                            "kha does not manage the labels and taints of nodes before Kubernetes 1.15",
                             "remove the setting, and use kubectl label and kubectl taint after the apply"));
         }
         dns(draft, findings);
@@ -83,7 +83,7 @@ final class PoolCheck implements Check {
         if (pool.isMasters() && !hosts.isEmpty()) {
             findings.error(
                     where,
-                    "the pool named masters takes no hosts, because it has every master that is in no other pool",
+                    "the pool named masters cannot list hosts, because it contains every master that is in no other pool",
                     "remove the hosts, or give the pool another name");
         }
         for (int i = 0; i < hosts.size(); i++) {
@@ -103,7 +103,7 @@ final class PoolCheck implements Check {
             if (meant != null) {
                 findings.warning(
                         where + "[" + i + "]",
-                        Shown.plain(hosts.get(i).address()) + " is a further worker, and not "
+                        Shown.plain(hosts.get(i).address()) + " is read as an additional worker, not as the host "
                                 + Shown.plain(meant.name()),
                         "write the whole name if you mean that host");
             }
@@ -115,8 +115,8 @@ final class PoolCheck implements Check {
         if (nodes == 0 && !pool.isMasters()) {
             findings.warning(
                     where,
-                    "the pool " + Shown.plain(pool.name()) + " has no hosts, so its settings reach no node",
-                    "list its hosts; only the pool named masters has hosts without a list");
+                    "the pool " + Shown.plain(pool.name()) + " has no hosts, so its settings apply to no node",
+                    "list the pool's hosts (only the pool named masters needs no list)");
         }
         Stream.of("node-ip", "provider-id", "providerID")
                 .filter(name -> nodes > 1
@@ -124,8 +124,8 @@ final class PoolCheck implements Check {
                                 || pool.kubelet().containsKey(name)))
                 .forEach(name -> findings.error(
                         where,
-                        name + " belongs to one host, but the pool has " + nodes,
-                        "remove it, or give each of these hosts a pool of its own"));
+                        name + " must differ for each host, but the pool has " + nodes + " hosts",
+                        "remove it, or give each of these hosts a separate pool"));
     }
 
     /** Checks what labels and taints have in common. */
@@ -135,8 +135,8 @@ final class PoolCheck implements Check {
                 || (slash >= 0 && !NameForms.domain(key.substring(0, slash)))) {
             findings.error(
                     where,
-                    Shown.quoted(key) + " is not a key that Kubernetes takes",
-                    "use " + WORD_REMEDY + "; a domain and a / may stand in front");
+                    Shown.quoted(key) + " is not a key that Kubernetes accepts",
+                    "use " + WORD_REMEDY + ", optionally prefixed by a domain and a /");
         } else if (NodeRoles.KEYS.contains(key)) {
             findings.error(
                     where,
@@ -144,7 +144,7 @@ final class PoolCheck implements Check {
                     "remove it; to let masters run pods, write " + findings.syntax(Remedy.MASTERS_RUN_PODS));
         }
         if (!value.isEmpty() && !WORD.matcher(value).matches()) {
-            findings.error(where, Shown.quoted(value) + " is not a value that Kubernetes takes", "use " + WORD_REMEDY);
+            findings.error(where, Shown.quoted(value) + " is not a value that Kubernetes accepts", "use " + WORD_REMEDY);
         }
     }
 
@@ -185,7 +185,7 @@ final class PoolCheck implements Check {
     private static void kubelet(String where, Pool pool, Draft draft, Findings findings) {
         KubeadmCheck.kubelet(where + ".kubelet", pool.kubelet(), findings);
         findings.flags(where + ".kubeletArgs", pool.kubeletArgs());
-        var common = "kha keeps this the same on all nodes, so a pool cannot set it";
+        var common = "kha keeps this setting the same on all nodes, so a pool cannot set it";
         pool.kubelet().keySet().stream()
                 .filter(KubeletFields::isCommon)
                 .forEach(field -> findings.error(where + ".kubelet." + field, common, "remove it from the pool"));
@@ -195,13 +195,13 @@ final class PoolCheck implements Check {
         if (pool.kubelet().containsKey("registerWithTaints")
                 || pool.kubeletArgs().containsKey("register-with-taints")) {
             findings.error(
-                    where, "a kubelet sets its taints only once, when its node is made", "use the pool's taints");
+                    where, "a kubelet sets its taints only once, when its node registers", "use the pool's taints");
         }
         var flags = draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
         if (!pool.kubelet().isEmpty() && draft.binaries() == null) {
             var instead = "use the pool's kubeletArgs, such as max-pods";
             if (VersionCheck.lacks(draft, Release::kubeletReadsDropIns)) {
-                findings.error(where + ".kubelet", "before 1.30 all kubelets of kubeadm have the same fields", instead);
+                findings.error(where + ".kubelet", "before Kubernetes 1.30, kubeadm gives all kubelets the same configuration", instead);
             } else if (flags.containsKey("config-dir") || pool.kubeletArgs().containsKey("config-dir")) {
                 findings.error(
                         where + ".kubelet",
@@ -241,7 +241,7 @@ final class PoolCheck implements Check {
                 .filter(addresses -> addresses < Integer.parseInt(most))
                 .ifPresent(addresses -> findings.error(
                         where,
-                        "a node is to run " + most + " pods, but its /" + nodePrefix + " has addresses for "
+                        "a node may run up to " + most + " pods, but its /" + nodePrefix + " has addresses for "
                                 + addresses,
                         "allow fewer pods, or give the network a shorter nodePrefix"));
     }
@@ -257,7 +257,7 @@ final class PoolCheck implements Check {
         if (closed && (draft.binaries() == null || draft.binaries().hasDns())) {
             findings.error(
                     "pools",
-                    "every node has a taint that keeps the cluster's DNS away",
+                    "every node has a taint that the cluster's DNS pods do not tolerate",
                     "leave the masters or some workers without such a taint");
         }
     }

@@ -51,7 +51,7 @@ final class PortCheck implements Check {
         clashes.forEach((clash, hosts) -> findings.error(
                 findings.document ? settings.getOrDefault(clash, "ports") : "ports",
                 "port " + clash.port() + " is used by " + clash.programs() + " on " + String.join(", ", hosts),
-                "give each program its own port"));
+                "give each component a different port"));
     }
 
     private static Map<Integer, List<Listener>> listeners(

@@ -57,9 +57,9 @@ final class ProgramCheck implements Check {
             findings.error(
                     "programs",
                     "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
-                    "remove programs, and kha downloads them; or give the release's server archive: "
+                    "remove programs, and kha downloads the binaries; or give the release's server archive: "
                             + findings.syntax(Remedy.SET_ARCHIVE)
-                            + "; or a folder, or programs that are present");
+                            + "; or use a directory, or binaries that are already on the hosts");
         } else if (programs instanceof AptPrograms apt) {
             apt(apt, draft, findings);
         }
@@ -70,8 +70,8 @@ final class ProgramCheck implements Check {
         if (!Files.isDirectory(path)) {
             findings.missing(
                     "programs",
-                    Shown.quoted(path.toString()) + " is not a folder",
-                    "give the path of a folder with "
+                    Shown.quoted(path.toString()) + " is not a directory",
+                    "give the path of a directory with "
                             + String.join(", ", needed).replaceFirst(", (\\S+)$", " and $1"));
             return;
         }
@@ -82,7 +82,7 @@ final class ProgramCheck implements Check {
             findings.missing(
                     "programs",
                     Shown.quoted(path.toString()) + " lacks " + String.join(", ", missing),
-                    "put them into this folder, or into kubernetes/server/bin inside it");
+                    "put them into this directory, or into kubernetes/server/bin inside it");
         }
     }
 
@@ -99,7 +99,7 @@ final class ProgramCheck implements Check {
         if (apt.isUnsigned() && (apt.uri().isEmpty() || apt.key().isPresent())) {
             findings.error(
                     "programs.unsigned",
-                    "only packages of a mirror without a key can be taken unverified",
+                    "unsigned is allowed only for a package mirror that has no key",
                     "set the mirror with uri and no key, or remove unsigned");
         } else if (apt.isUnsigned()) {
             findings.warning(
@@ -156,7 +156,7 @@ final class ProgramCheck implements Check {
     private static String rule(String version, Version kubernetes) {
         var minor = MINOR.matcher(version);
         return minor.lookingAt() && Integer.parseInt(minor.group(1)) > kubernetes.minor()
-                ? ": one of them is the kubelet, which must not be newer than the API"
+                ? ": one of the packages is the kubelet, which must not be newer than the API"
                 : "";
     }
 
@@ -170,7 +170,7 @@ final class ProgramCheck implements Check {
     private static void uri(String text, Findings findings) {
         if (text.contains("@")) {
             // The message does not repeat the URI: the part before the @ may have a password.
-            findings.error("programs.uri", "the URI contains a user name", "use a repository that needs no login");
+            findings.error("programs.uri", "the URI contains a user name", "use a repository that needs no credentials");
         } else if (!NameForms.web(text)) {
             findings.error(
                     "programs.uri",

@@ -22,7 +22,7 @@ final class RepairCheck implements Check {
                 .filter(name -> !names.contains(name))
                 .forEach(name -> findings.error(
                         WHERE,
-                        Shown.quoted(name) + " is not a master, a worker or a member of etcd",
+                        Shown.quoted(name) + " is not a master, a worker or an etcd member",
                         "give the name or the address of one of them (" + Lists.few(names)
                                 + "); name a host that will not come back only in leaving"));
         if (VersionCheck.lacks(draft, Release::isMaintained)) {

@@ -30,7 +30,7 @@ final class ServiceProxyCheck implements Check {
         if (!draft.kubeadm().kubeProxy().isEmpty()) {
             findings.error(
                     "kubeadm.kubeProxy",
-                    "the cluster has no kube-proxy that could take these fields",
+                    "the cluster has no kube-proxy to apply these fields to",
                     "remove the fields, or remove serviceProxy");
         }
         if (draft.binaries() == null && VersionCheck.lacks(draft, Release::worksWithoutKubeProxy)) {
@@ -45,7 +45,7 @@ final class ServiceProxyCheck implements Check {
                 && !NetworkChart.texts(network).contains(EndpointPlaced.HOST)) {
             findings.warning(
                     "network." + network.name(),
-                    "the manifest has no place for the endpoint, and without kube-proxy the network cannot reach the API by its Service",
+                    "the manifest has no placeholder for the API endpoint, and without kube-proxy the CNI plugin cannot reach the API through its Service",
                     "write \"" + EndpointPlaced.HOST + "\" and \"" + EndpointPlaced.PORT
                             + "\" where the manifest names the API, for Cilium as k8sServiceHost and k8sServicePort");
         }

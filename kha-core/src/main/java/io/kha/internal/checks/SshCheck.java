@@ -61,8 +61,8 @@ final class SshCheck implements Check {
         left.keySet()
                 .forEach(word -> findings.error(
                         "ssh",
-                        "the login of " + Shown.quoted(word) + " is for no host, or for one that has another",
-                        "give each host one login, by its name"));
+                        "the SSH settings for " + Shown.quoted(word) + " match no host, or a host that already has SSH settings",
+                        "give each host's SSH settings once, under the host's name"));
     }
 
     private static List<?> way(Host host, SshLogin own, SshLogin pool, SshLogin common) {
@@ -80,7 +80,7 @@ final class SshCheck implements Check {
         }
         login.port().ifPresent(port -> findings.port(where + ".port", port));
         if (login.key().filter(key -> KEY_ITSELF.matcher(key.toString()).find()).isPresent()) {
-            findings.error(where + ".key", "this is a private key itself", "put it into a file, and give its path");
+            findings.error(where + ".key", "this is the content of a private key, but a path is expected", "put it into a file, and give its path");
         }
         if (!List.of(login.jump().orElse("none").split(",", -1)).stream().allMatch(SshCheck::isJump)) {
             findings.error(
@@ -89,7 +89,7 @@ final class SshCheck implements Check {
                     "write [USER@]HOST[:PORT] with an IPv6 address in brackets, several with only commas between them, or none");
         }
         if (login.address().isPresent() && !ofHost) {
-            findings.error(where + ".address", "only a host has an address", "set it in the login of that host");
+            findings.error(where + ".address", "an SSH address can be set only for a single host", "set it in the SSH settings of that host");
         } else if (login.address().filter(address -> !isHost(address)).isPresent()) {
             findings.error(
                     where + ".address",
@@ -101,8 +101,8 @@ final class SshCheck implements Check {
                         || !login.hosts().isEmpty())) {
             findings.error(
                     where,
-                    "a configuration, an inventory and the logins of hosts are for the whole cluster",
-                    "set them in the cluster's login");
+                    "an SSH config file, an inventory and the list of per-host SSH settings can be set only for the whole cluster",
+                    "set them in the cluster's SSH settings");
         }
     }
 

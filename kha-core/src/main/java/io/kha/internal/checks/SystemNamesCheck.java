@@ -78,7 +78,7 @@ final class SystemNamesCheck implements Check {
                                 Shown.quoted(name) + " is not the name of a package",
                                 "write one name without a version, such as open-iscsi");
                     } else if (OWN_PACKAGE.matcher(name).matches()) {
-                        findings.error(place, "kha chooses how the hosts get " + name, "remove the package");
+                        findings.error(place, "kha manages the installation of " + name + " itself", "remove the package");
                     } else if (name.equals("firewalld")
                             && services.stream().noneMatch(unit -> unit.matches("firewalld(\\.service)?"))) {
                         findings.error(
@@ -115,7 +115,7 @@ final class SystemNamesCheck implements Check {
                 findings.error(
                         place,
                         Shown.quoted(name) + " is not the name of a kernel module",
-                        "write one name, such as dm_crypt; its options belong into a file in /etc/modprobe.d");
+                        "write one name, such as dm_crypt (module options belong in a file in /etc/modprobe.d)");
             }
         });
         each(where + ".ports", system.ports(), (place, port) -> {

@@ -50,13 +50,13 @@ final class UpgradeCheck implements Check {
         if (draft.programs() instanceof Programs.Present) {
             findings.error(
                     where,
-                    "the hosts have their own programs, so kha cannot hold their version",
-                    "remove the setting, or let kha bring the programs");
+                    "kha does not install the Kubernetes binaries on these hosts, so it cannot hold their version",
+                    "remove the setting, or let kha install the binaries");
         } else if (draft.version()
                 .filter(version -> !KubeletSkew.allowsHolding(version))
                 .isPresent()) {
             findings.error(
-                    where, "kha holds workers only in clusters of Kubernetes 1.25 or later", "remove the setting");
+                    where, "kha can hold workers at an older version only in clusters of Kubernetes 1.25 or later", "remove the setting");
         }
     }
 }

@@ -208,8 +208,7 @@ public final class DownloadCache {
                 + wanted.checksums()
                         .map(list -> Addresses.shown(list) + " says ")
                         .orElse("the pinned one is ")
-                + sha256 + ", so kha has discarded the file: check that the server has the original file; the"
-                + " digest of a build of your own belongs in downloads.digests");
+                + sha256 + ", so kha has discarded the file. Check that the server has the original file. If you built the file yourself, put its digest in downloads.digests");
     }
 
     private Path file(Wanted wanted, String sha256) {

@@ -204,8 +204,8 @@ final class Get implements AutoCloseable {
                         who + " has no such file (status " + status + "): check the version and the address";
                     case 407 ->
                         network.proxy().flatMap(HttpProxy::user).isPresent()
-                                ? "the proxy refuses the login (status 407): check its user and password"
-                                : "the proxy wants a login (status 407): set its user and password";
+                                ? "the proxy rejects the credentials (status 407): check its user and password"
+                                : "the proxy requires credentials (status 407): set its user and password";
                     case 429 -> who + " limits the rate of requests (status 429): " + later;
                     default ->
                         who + " answers with the status " + status + ": "
@@ -220,10 +220,10 @@ final class Get implements AutoCloseable {
 
     private String accessRemedy() {
         if (network.loginFor(first).isEmpty()) {
-            return "check the address, and whether it needs a login";
+            return "check the address, and whether it needs credentials";
         }
         return isElsewhere()
-                ? "a login does not follow a redirect to another server, so use that server's address"
+                ? "credentials are not sent after a redirect to another server, so use that server's address"
                 : "check the user and the password";
     }
 
@@ -235,14 +235,14 @@ final class Get implements AutoCloseable {
             }
             return Failed.lasting(
                     "the certificate of " + peer + " is not trusted (" + reason(root)
-                            + "): check the address, or add its authority to Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own, in runtime/bin)");
+                            + "): check the address, or add its CA to Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own keytool in runtime/bin)");
         }
         return Failed.passing(peer + " cannot be reached ("
                 + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
                 + "): check the network"
                 + (network.proxy().isPresent()
                         ? " and the settings of the proxy"
-                        : ", or set a proxy or a mirror in the definition's downloads; kha does not read HTTPS_PROXY"));
+                        : ", or set a proxy or a mirror in the definition's downloads (kha does not read HTTPS_PROXY)"));
     }
 
     private static Failed notHttp(ProtocolException e) {

@@ -135,7 +135,7 @@ public final class ImageCache {
         var top = server.manifest(name);
         if (name.digest().isPresent() && !name.digest().get().equals(top.digest())) {
             throw Failed.lasting(
-                    "it sends a manifest with the digest " + top.digest() + ": have the image pushed again");
+                    "the registry sends a manifest with the unexpected digest " + top.digest() + ": have the image pushed again");
         }
         return top;
     }
@@ -192,7 +192,7 @@ public final class ImageCache {
             var folder = work.resolve(Layout.hex(digest));
             var image = server.copy(name, digest, folder, bytes -> watcher.progress(shown, before + bytes, -1));
             if (!image.digest().equals(digest)) {
-                throw Failed.lasting("its index names another index, which kha does not read: name an image of that");
+                throw Failed.lasting("the image index refers to a nested index, which kha does not read: name an image from the nested index");
             }
             if (!top.isIndex()) { // then only its configuration tells
                 var platform = Manifest.platform(Manifest.JSON.readTree(

@@ -27,10 +27,10 @@ final class Manifest {
         try {
             json = JSON.readTree(bytes);
         } catch (IOException e) {
-            throw Failed.lasting("its answer is not a manifest: check that the address is that of a registry");
+            throw Failed.lasting("the server's answer is not an image manifest: check that the address belongs to a registry");
         }
         if (json.path("schemaVersion").asInt() != 2) {
-            throw Failed.lasting("its manifest is not of schema 2, which runtimes need: use a newer image");
+            throw Failed.lasting("the image manifest does not use schema 2, which runtimes need: use a newer image");
         }
     }
 
@@ -109,7 +109,7 @@ final class Manifest {
         for (var descriptor : descriptors) {
             var digest = descriptor.path("digest").asText();
             if (!digest.matches("sha256:[0-9a-f]{64}")) {
-                throw Failed.lasting("its manifest has " + Shown.quoted(digest)
+                throw Failed.lasting("the image manifest has " + Shown.quoted(digest)
                         + " in the place of a SHA-256: check that this is the name of an image");
             }
             all.add(digest);

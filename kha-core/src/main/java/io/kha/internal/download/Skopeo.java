@@ -66,7 +66,7 @@ final class Skopeo {
 
     private String source(String path) throws Failed {
         if (!server.getRawPath().matches("(/v2)?/*")) {
-            throw Failed.lasting("skopeo cannot use a mirror with a path: use one with a host name of its own");
+            throw Failed.lasting("skopeo cannot use a mirror with a path: use one with a dedicated host name");
         }
         return "docker://" + server.getRawAuthority() + "/" + path;
     }
@@ -109,7 +109,7 @@ final class Skopeo {
                     progress.accept(size);
                 } else if (Duration.ofNanos(System.nanoTime() - changed).compareTo(patience) > 0) {
                     throw Failed.lasting(
-                            "nothing has come for " + patience.toSeconds() + " s: check the network, and try again");
+                            "no data has arrived for " + patience.toSeconds() + " s: check the network, and try again");
                 }
             }
         } finally {
@@ -147,7 +147,7 @@ final class Skopeo {
             return builder.start();
         } catch (IOException e) {
             throw ErrorCode.MISSING_DEPENDENCY.exception(
-                    "kha pulls images with the program skopeo, which cannot be started (" + e.getMessage()
+                    "kha pulls images with skopeo, which cannot be started (" + e.getMessage()
                             + "): install skopeo 1.6 or later on this machine, for example with `apt-get install"
                             + " skopeo`, `dnf install skopeo` or `brew install skopeo`",
                     e);
@@ -183,28 +183,28 @@ final class Skopeo {
             return new IOException("No space left on device");
         }
         if (has(text, "toomanyrequests", "too many requests", " 429 ")) {
-            return Failed.lasting("it limits the rate of pulls" + said
-                    + "try again later, set a login for this registry, or use a mirror");
+            return Failed.lasting("the registry limits the rate of pulls" + said
+                    + "try again later, set credentials for this registry, or use a mirror");
         }
         if (has(text, "proxy authentication required")) {
-            return Failed.lasting("the proxy wants another login" + said + "check its user and password");
+            return Failed.lasting("the proxy requires valid credentials" + said + "check its user and password");
         }
         if (has(text, "unauthorized", "denied:", "authentication required", "invalid username", "forbidden")) {
-            return Failed.lasting("it refuses access" + said + "check the image's name, and "
-                    + (network.loginFor(server).isPresent() ? "the login" : "whether it needs a login"));
+            return Failed.lasting("the registry refuses access" + said + "check the image's name, and "
+                    + (network.loginFor(server).isPresent() ? "the credentials" : "whether it needs credentials"));
         }
         if (has(text, "manifest unknown", "name unknown", "not found")) {
-            return Failed.lasting("it has no such image" + said + "check the name, and the tag or digest");
+            return Failed.lasting("the registry has no such image" + said + "check the name, and the tag or digest");
         }
         if (has(text, "x509:")) {
-            return Failed.lasting("its certificate is not trusted" + said
-                    + "add the certificate's authority to those that this machine trusts");
+            return Failed.lasting("the registry's certificate is not trusted" + said
+                    + "add its CA to this machine's trust store");
         }
         if (has(text, "unknown flag")) {
             return Failed.lasting("skopeo is too old" + said + "install skopeo 1.6 or later");
         }
         if (has(text, "digest did not match", "does not match", "digest mismatch")) {
-            return Failed.lasting("what it sends has a wrong digest" + said + "have the image pushed there again");
+            return Failed.lasting("the data from the registry has a wrong digest" + said + "have the image pushed there again");
         }
         return Failed.passing("the pull fails" + said + "check the network, and whether this machine needs a proxy");
     }

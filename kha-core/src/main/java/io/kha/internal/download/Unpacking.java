@@ -148,11 +148,11 @@ final class Unpacking {
 
     private KhaException refused(String what) {
         return ErrorCode.INVALID_FILE.exception(
-                archive + " has " + what + "; kha does not unpack it: use an archive without this entry");
+                archive + " has " + what + ". kha does not unpack this archive. Use an archive without this entry");
     }
 
     private KhaException tooLarge(String limit) {
         return ErrorCode.INVALID_FILE.exception(archive + " unpacks to more than the limit of " + limit
-                + ": check that it is the right file, or use an archive with only the programs");
+                + ": check that it is the right file, or use an archive with only the binaries");
     }
 }

@@ -35,7 +35,7 @@ final class AbsenceProblems {
                     Problem.warning(
                             host.name(),
                             "the leaving host is neither drained nor reset: " + silence + lostLogin(host),
-                            "check the address, and keep the host switched off; if the host comes back, an apply that has it in leaving resets it"));
+                            "check the address, and keep the host switched off; if the host comes back, keep it in leaving and apply again to reset it"));
         }
         if (job.absent().contains(host.name())) {
             return Optional.of(Problem.warning(
@@ -52,7 +52,7 @@ final class AbsenceProblems {
     private String lostLogin(Host host) {
         return cluster.leaving().contains(host)
                         && cluster.pools().stream().anyMatch(pool -> !pool.ssh().isEmpty())
-                ? " (a leaving host is in no pool: if its pool has a login, copy that to the host)"
+                ? " (a leaving host belongs to no pool, so copy any SSH settings of its former pool to the host)"
                 : "";
     }
 

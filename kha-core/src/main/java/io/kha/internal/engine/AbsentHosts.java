@@ -17,7 +17,7 @@ record AbsentHosts(Cluster cluster, Graph graph, Facts facts, Set<String> accept
     static Problem outForRepair(Host host, Cluster cluster) {
         return Problem.warning(
                 host.name(),
-                "the host is out for repair, so kha treats it as one that does not answer",
+                "the host is out for repair, so kha treats it as unreachable",
                 "when it is repaired, remove it from " + Remedy.OUT_FOR_REPAIR.in(cluster) + " and apply");
     }
 

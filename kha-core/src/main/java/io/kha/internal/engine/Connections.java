@@ -140,7 +140,7 @@ public final class Connections implements AutoCloseable {
         if (mine != released) {
             giveBack(host);
             throw new TransportException(
-                    TransportException.Kind.TIMEOUT, host.name(), "the run that needed this has ended");
+                    TransportException.Kind.TIMEOUT, host.name(), "the run that needed this connection has finished");
         }
     }
 

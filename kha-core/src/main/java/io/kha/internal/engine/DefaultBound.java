@@ -50,7 +50,7 @@ final class DefaultBound {
                         node.step().id(),
                         "the step cannot be planned: " + ReadName.of(unknown.read()) + " of " + unknown.host()
                                 + " is only known after earlier steps have run",
-                        "override Step.bound, and return the most that the step may do"));
+                        "override Step.bound, and return every operation that the step may run"));
     }
 
     /** Empty if the step lacks a further answer that reading cannot give. */

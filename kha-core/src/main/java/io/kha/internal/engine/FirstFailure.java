@@ -86,7 +86,7 @@ final class FirstFailure {
         var said = cause.after(redactor.output(own));
         var fenced = result.exit() == OpResult.FENCED;
         var remedy = fenced
-                ? "wait until the run that has taken over this host has ended, then plan again"
+                ? "wait until the run that has taken over this host has finished, then plan again"
                 : Remedies.of(op, result, cause, wording);
         var code = Remedies.code(op, result, cause);
         of(code, node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);

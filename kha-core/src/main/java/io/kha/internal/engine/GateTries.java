@@ -178,7 +178,7 @@ record GateTries(
                         Math.max(-1, last.exit()),
                         "the gate has not passed in " + wait.deadline().toSeconds() + " s; " + output(),
                         "fix the cause, or change the gate or its timeout in " + call.setting()
-                                + ", then apply again, which goes on at this node");
+                                + ", then apply again, which resumes at this node");
                 end(1, () -> {});
             } else {
                 var pause = Duration.ofMillis(Math.max(

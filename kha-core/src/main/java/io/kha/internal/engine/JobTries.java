@@ -71,7 +71,7 @@ final class JobTries {
             return new OpResult(
                     created ? GateTries.PENDING : -1,
                     "",
-                    "the Job " + job.title() + (created ? " has not ended" : " has failed") + output(api, found));
+                    "the Job " + job.title() + (created ? " has not finished" : " has failed") + output(api, found));
         };
     }
 

@@ -169,8 +169,8 @@ final class Leases {
                 STEP,
                 String.valueOf(trouble.getMessage()),
                 busy
-                        ? "wait until the operation has ended (an installation may take 15 minutes), then plan again"
-                        : "wait until the other run has ended (the lock of a dead run expires within a minute), or stop that run with "
+                        ? "wait until the operation has finished (an installation may take 15 minutes), then plan again"
+                        : "wait until the other run has finished (the lock of a dead run expires within a minute), or stop that run with "
                                 + Remedy.TAKE_OVER.in(cluster));
     }
 
@@ -188,7 +188,7 @@ final class Leases {
                         STEP,
                         "only " + (hosts.size() - missing.size()) + " of " + hosts.size() + " " + group.name()
                                 + " could be locked: " + reasons(missing, facts),
-                        "make more than half of them reachable; otherwise another run could change the same cluster"));
+                        "make more than half of them reachable, so that no other run can change the cluster at the same time"));
     }
 
     private static String reasons(List<Host> missing, Facts facts) {

@@ -38,7 +38,7 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
     /** A wait on the API may be for all nodes, and one cause is enough. */
     private static final int NODES = 3;
 
-    private static final String WHY = "a program keeps failing";
+    private static final String WHY = "a component keeps failing";
 
     /** Returns the work of a batch, which leaves in the batch what the logs say of a failure. */
     Tasks.Work<Reply> over(

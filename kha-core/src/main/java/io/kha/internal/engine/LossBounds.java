@@ -76,7 +76,7 @@ final class LossBounds {
                                         step.host(),
                                         loss.name(),
                                         step.id(),
-                                        "its pods may have moved to a node that is still to be drained, which deletes the data in their emptyDir volumes again"));
+                                        "the workload's pods may have moved to a node that is not drained yet, and that drain deletes the data in their emptyDir volumes again"));
                     }
                 }
                 steps.set(i, StepLosses.with(step, losses));

@@ -32,7 +32,7 @@ final class PlacementCheck {
                                         + op.describe(),
                         api
                                 ? "move the operation to a step that is placed on hosts"
-                                : "move the operation to a step of its own that is placed on Fleet.API"));
+                                : "move the operation to a separate step that is placed on Fleet.API"));
     }
 
     /** An error if a step reads something from a place that cannot answer it. */

@@ -35,8 +35,8 @@ final class Postponements {
         var it = new Postponements();
         var cause = Problem.warning(
                 Outcome.Cancelled.POSTPONED,
-                "the saved plan does not undo changes by hand",
-                "to keep them, put them into the add-on; to undo them, plan again, and confirm that loss");
+                "the saved plan does not revert manual changes",
+                "to keep the changes, put them into the add-on; to revert them, plan again, and confirm that loss");
         PlanOrigin.of(plan).agenda().postponed().stream()
                 .filter(Agenda::undoesChangesByHand)
                 .forEach(step -> it.saved.put(step, cause));

@@ -141,6 +141,6 @@ final class Recorder {
 
     private void warn(String host, String why) {
         listener.accept(
-                new Event.Warned(host, STEP, "the apply is not recorded here, and the next one tries again: " + why));
+                new Event.Warned(host, STEP, "the apply is not recorded in this host's history, and the next apply tries again: " + why));
     }
 }

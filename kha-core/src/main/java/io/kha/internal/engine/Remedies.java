@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** What an operator does next when an operation fails. */
 public final class Remedies {
-    private static final String AGAIN = ", then apply again; finished steps are not repeated";
+    private static final String AGAIN = ", then apply again (finished steps are not repeated)";
     private static final String SHOWN = "fix the cause shown above";
 
     /** What the API answers to an eviction. */
@@ -43,7 +43,7 @@ public final class Remedies {
             case TOO_LARGE -> "make the file smaller";
             case UNANSWERED ->
                 u.read() instanceof Read.Container
-                        ? "make Docker on " + u.host() + " answer kha's user"
+                        ? "make sure that Docker on " + u.host() + " runs, and that kha's user may use it"
                         : "find out on " + u.host() + " why kha's user cannot read this";
             default -> reach(u.host());
         };
@@ -83,8 +83,7 @@ public final class Remedies {
         return cause.running().isEmpty()
                 ? first + AGAIN
                 : first
-                        + ". The command goes on for some minutes, and takes its change back if the cause stays: wait until"
-                        + " `systemctl is-active " + cause.running() + "` says inactive on the host" + AGAIN;
+                        + ". The command keeps running for some minutes, and rolls back its change if the cause remains. Wait until `systemctl is-active " + cause.running() + "` says inactive on the host" + AGAIN;
     }
 
     /** kubectl has one exit status for all failures of a drain, so only its output tells of a PDB. */
@@ -133,16 +132,15 @@ public final class Remedies {
             return "read the last answer above and check the service that gave it";
         }
         if (op instanceof Op.AwaitCondition) {
-            return "check the objects named above; `kubectl describe` tells more of each";
+            return "check the objects named above with `kubectl describe`";
         }
         var unknown = "kha found no cause: look for it in the host's logs, which " + Remedy.DIAGNOSE.in(wording)
                 + " collects";
         if ((result.exit() == 137 || GAVE_UP.matcher(said).find())
                 && TOO_SLOW.matcher(cause.text()).find()) {
-            return "no program has failed, but their logs show timeouts, so the host may be too slow or overloaded: give it more CPU,"
-                    + " memory or a faster disk"
+            return "no component has failed, but the logs show timeouts, so the host may be too slow or overloaded: give it more CPU, memory or a faster disk"
                     + (op instanceof Op.Exec exec && exec.argv().contains("kubeadm")
-                            ? ", or let kubeadm wait longer, as by " + Remedy.KUBEADM_TIMEOUT.in(wording)
+                            ? ", or let kubeadm wait longer, for example with " + Remedy.KUBEADM_TIMEOUT.in(wording)
                             : "");
         }
         if (result.exit() == 137) {

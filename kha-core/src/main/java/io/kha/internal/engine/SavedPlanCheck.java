@@ -99,7 +99,7 @@ final class SavedPlanCheck {
                         only("the plan", saved.highlights(), now), only("this definition", now, saved.highlights()))
                 .collect(Collectors.joining(", and "));
         return sides.isEmpty() || saved.isEmpty() || saved.revision() == 0
-                ? "a setting differs, or a manifest, values or a file that the definition names"
+                ? "the difference is in a setting, a manifest, chart values or a file that the definition names"
                 : Shown.visible(sides);
     }
 

@@ -126,7 +126,7 @@ final class UnfitWorkers {
                                 : hosts(problem).stream().anyMatch(this::isNamedInVain)
                                         ? with(
                                                 problem,
-                                                "; a master or a member of etcd that answers is not left out, because it still serves the cluster")
+                                                "; a master or etcd member that is reachable cannot be left out, because it still serves the cluster")
                                         : problem)
                 .toList();
     }

@@ -168,7 +168,7 @@ public final class Handover {
             var way = choose(host, file, receiver.room(), deadline);
             var from = way.from();
             if (from == null && !trouble.isEmpty()) {
-                warn(share, "the controller sends files to this host itself, because " + trouble);
+                warn(share, "the machine that runs kha sends files to this host directly, because " + trouble);
             }
             if (from == null && !way.keep()) {
                 receiver.stream(link);
@@ -186,7 +186,7 @@ public final class Handover {
             }
             if (answer.state() != State.FAILED) {
                 if (way.keep() && answer.state() == State.HAS) {
-                    warn(share, "this host cannot hand files on to others: " + answer.why());
+                    warn(share, "this host cannot forward files to other hosts: " + answer.why());
                 }
                 return;
             }

@@ -66,7 +66,7 @@ public final class Elf {
     void requireProgram() {
         if (!isProgram()) {
             throw ErrorCode.INVALID_FILE.exception(
-                    program + " is not a Linux program: give the folder or archive of a Linux release");
+                    program + " is not a Linux binary: give the directory or archive of a Linux release");
         }
     }
 }

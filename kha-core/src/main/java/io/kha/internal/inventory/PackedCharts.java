@@ -46,7 +46,7 @@ final class PackedCharts implements AutoCloseable {
                 entry.setUserName("");
                 entry.setSize(Files.size(file.getValue()));
                 if (bytes.size() + entry.getSize() > LIMIT) {
-                    throw ErrorCode.INVALID_FILE.exception("the chart's folder " + folder + " has more than "
+                    throw ErrorCode.INVALID_FILE.exception("the chart's directory " + folder + " has more than "
                             + (LIMIT >> 20) + " MiB: make an archive with `helm package`, and give that");
                 }
                 tar.putArchiveEntry(entry);

@@ -80,7 +80,7 @@ public final class ReleaseSites implements ReleaseSource {
         }
         if (!missing.isEmpty()) {
             throw ErrorCode.DOWNLOAD_REFUSED.exception(
-                    "the mirror lacks these files (status 404); check its address and the versions, or add them to it:"
+                    "the mirror lacks these files (status 404). Check its address and the versions, or add them to it:"
                             + missing
                             + (checksums ? "\nA digest in downloads.digests takes the place of a checksum file." : ""));
         }

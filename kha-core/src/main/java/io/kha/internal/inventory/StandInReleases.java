@@ -62,7 +62,7 @@ public record StandInReleases(Path folder) implements ReleaseSource {
             }
         } catch (IOException e) {
             throw ErrorCode.LOCAL_IO.exception(
-                    "cannot write programs for the simulated hosts to " + folder + ": " + e, e);
+                    "cannot write binaries for the simulated hosts to " + folder + ": " + e, e);
         }
         return new Got(place, "");
     }

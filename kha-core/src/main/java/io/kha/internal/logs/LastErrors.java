@@ -180,7 +180,7 @@ public final class LastErrors {
     public String text() {
         if (hasCause()) {
             var causes = breakdowns().stream().filter(Breakdown::isCause);
-            return text(host, causes.toList(), "has ended with an error");
+            return text(host, causes.toList(), "has exited with an error");
         }
         var text = new StringBuilder();
         for (var program : programs) {

@@ -46,6 +46,6 @@ public final class Relapses {
                 lasting.add(breakdown);
             }
         }
-        return LastErrors.text(host, lasting, "ends again and again");
+        return LastErrors.text(host, lasting, "keeps crashing");
     }
 }

@@ -144,7 +144,7 @@ public final class NeededTraffic {
 
     /** Pods' packets go as they are, to any port. The kubelet's port stands for them. */
     private void addRouted() {
-        addKubelets("the pods' routed network", both.subList(1, both.size()));
+        addKubelets("the routed pod network", both.subList(1, both.size()));
     }
 
     /** Knows the usual settings of flannel, Calico and Cilium, in a manifest and in the values of a chart. */

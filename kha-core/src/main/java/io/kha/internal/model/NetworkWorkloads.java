@@ -104,7 +104,7 @@ public final class NetworkWorkloads {
                         ? host
                         : name.equals("KUBERNETES_SERVICE_PORT") ? port : "";
                 if (!wanted.isEmpty() && !variable.path("value").asText().equals(wanted)) {
-                    return Optional.of("the operator has not given it the API's present address");
+                    return Optional.of("the operator has not given it the API's current address");
                 }
             }
             var tag = container.path("image").asText().replaceFirst(".*:v(?=\\d)|.*", "");

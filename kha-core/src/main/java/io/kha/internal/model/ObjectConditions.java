@@ -100,7 +100,7 @@ public final class ObjectConditions {
                         : object -> condition.equals(
                                         authority(object.at("/data/ca.crt").asText()))
                                 ? ""
-                                : "has another ca.crt";
+                                : "has a different ca.crt";
         return Optional.of(Lists.stream(list.path("items"))
                 .filter(object -> !lack.apply(object).isEmpty() && !excused.test(kind, object))
                 .map(object -> name(object) + ": " + lack.apply(object))

@@ -29,8 +29,7 @@ public final class ReadyWorkloads {
     public static final String CONDITION = "io.kha/ReadyAsBefore";
 
     public static final String REMEDY =
-            Remedy.MAKE_ROOM.in(Wording.COMMAND) + ", or raise maintenance.drainTimeout if they only need"
-                    + " more time, or give them up with `kubectl annotate nodes --all " + NodeRoles.READY_BEFORE + "-`";
+            Remedy.MAKE_ROOM.in(Wording.COMMAND) + ", or raise maintenance.drainTimeout if the pods only need more time, or stop waiting for them with `kubectl annotate nodes --all " + NodeRoles.READY_BEFORE + "-`";
 
     /** The kinds that keep a number of pods ready, with their lists. */
     private static final Map<String, String> LISTS = Map.of(
@@ -178,7 +177,7 @@ public final class ReadyWorkloads {
     public static String trouble(JsonNode pod) {
         var scheduled = new Doc(pod).condition("PodScheduled");
         if (scheduled.text("status").equals("False")) {
-            return "has no node: " + said(scheduled);
+            return "is not scheduled: " + said(scheduled);
         }
         var waiting = Stream.of("initContainerStatuses", "containerStatuses")
                 .flatMap(containers -> Lists.stream(pod.path("status").path(containers)))

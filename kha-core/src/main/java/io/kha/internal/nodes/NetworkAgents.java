@@ -7,7 +7,7 @@ import io.kha.internal.util.Lists;
 public final class NetworkAgents {
     /** What a plan says of an add-on that loses such an object. */
     public static final String LOST =
-            "the pods' network is deleted with it, so pods lose their network and new ones do not start";
+            "this deletes the CNI plugin, so running pods lose their network and new pods do not start";
 
     /** A pattern for the names of agents that only add to another's network. */
     public static final String ADDITIONS = "multus|istio|linkerd|whereabouts";
@@ -33,7 +33,7 @@ public final class NetworkAgents {
 
     /** What a plan says of an agent that comes to a cluster with another. */
     public static String beside(String other) {
-        return "the cluster runs the network " + other
-                + "; if this is another one, the pods that run lose their network";
+        return "the cluster already runs the CNI plugin " + other
+                + ". If this is a different plugin, running pods lose their network";
     }
 }

@@ -20,7 +20,7 @@ public final class PodTraffic {
         if (network.kind() == Cni.Kind.BRIDGE || flannel && network.backend().equals("host-gw")) {
             return "let packets with the pods' addresses pass between the nodes";
         }
-        return "open what the pods' network needs between the nodes"
+        return "open the ports that the pod network needs between the nodes"
                 + (flannel && network.backend().equals("vxlan") ? " (flannel's vxlan: UDP port 8472)" : "");
     }
 }

@@ -121,14 +121,14 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
                         given.at(VERSIONS).isArray() && version(stored.asText()).isMissingNode())
                 .findFirst()
                 .map(stored ->
-                        refused(addon, source, "it lacks " + stored.asText() + ", which is in status.storedVersions"));
+                        refused(addon, source, "the new CRD lacks the version " + stored.asText() + ", which is in status.storedVersions"));
     }
 
     public Decision refused(String addon, String source, String why) {
         return Decision.refused(
                 "add-on " + addon,
-                "the CRD " + name() + " cannot become the " + source + "'s: " + why,
-                "follow the add-on's notes on upgrades: go through a version that serves the old and the new API, and migrate the stored objects");
+                "the CRD " + name() + " cannot be updated from the " + source + ": " + why,
+                "follow the add-on's upgrade notes: go through a version that serves the old and the new API, and migrate the stored objects");
     }
 
     /** The API hides the fields that a CRD no longer has, and drops them at the next write. */
@@ -149,7 +149,7 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
             }
         }
         var what = source + " no longer defines " + Lists.few(List.copyOf(fields))
-                + ", so objects of this kind lose their values there";
+                + ", so the custom resources of this CRD lose their values in these fields";
         return fields.isEmpty() ? List.of() : List.of(ObjectName.of(live, "").loss(Loss.OBJECT_DATA, step, what));
     }
 

@@ -97,9 +97,9 @@ public record Deletion(Seen api, String step) {
     private static String consequence(ObjectName object) {
         return switch (object.holdsData() ? object.kind() : "") {
             case ObjectName.CLAIM -> "the PVC is deleted, and its volume may be too";
-            case "PersistentVolume" -> "the volume is deleted, and its data may be too";
-            case ObjectName.NAMESPACE -> "the namespace is deleted with all that is in it";
-            case ObjectName.DEFINITION -> "the CRD is deleted with all objects of its kind";
+            case "PersistentVolume" -> "the PV is deleted, and its data may be too";
+            case ObjectName.NAMESPACE -> "the namespace is deleted with everything in it";
+            case ObjectName.DEFINITION -> "the CRD is deleted with all its custom resources";
             default -> "deleted";
         };
     }
@@ -146,7 +146,7 @@ public record Deletion(Seen api, String step) {
         }
         return claims.stream()
                 .filter(claim -> !uids.contains(LiveObjects.uid(claim)) && goes(claim, uids, owners, owners.size()))
-                .map(claim -> claimLoss(claim, "its owner " + owners(claim).get(0) + " goes"))
+                .map(claim -> claimLoss(claim, "its owner " + owners(claim).get(0) + " is deleted"))
                 .toList();
     }
 
@@ -185,7 +185,7 @@ public record Deletion(Seen api, String step) {
             return List.of();
         }
         var going = ordinals(live::at).and(ordinals(after).negate());
-        var reason = "the StatefulSet " + name(live) + " loses its pod and has whenScaled: Delete";
+        var reason = "the StatefulSet " + name(live) + " is scaled down and has whenScaled: Delete";
         return claimsOf(live, "", going, api).map(it -> claimLoss(it, reason)).toList();
     }
 

@@ -84,15 +84,15 @@ public record DryRun(String target, String contentType, String body) {
         var remedy = target.contains("/jobs/")
                 ? "delete the Job"
                 : target.contains("/statefulsets/")
-                        ? "delete it with `kubectl delete --cascade=orphan`, which leaves its pods and claims"
+                        ? "delete it with `kubectl delete --cascade=orphan`, which leaves its pods and PVCs"
                         : "delete the object if it holds no data";
         return fields.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Decision.refused(
                         "add-on " + addon,
-                        object + " would get other values in " + Lists.few(fields)
-                                + ", and Kubernetes does not let these change",
-                        "take that change back; or " + remedy + ", then plan again"));
+                        object + " would get new values in " + Lists.few(fields)
+                                + ", but these fields are immutable",
+                        "revert that change; or " + remedy + ", then plan again"));
     }
 
     @Override

@@ -344,7 +344,7 @@ public final class ObjectChanges {
 
     /** The loss of changes by hand. */
     public static Loss loss(ObjectName object, List<String> fields, String step, String unless) {
-        var what = "the change by hand of " + Shown.plain(Lists.few(fields)) + " is taken back"
+        var what = "the manual change of " + Shown.plain(Lists.few(fields)) + " is reverted"
                 + (unless.isEmpty() ? "; to keep it, put it into the add-on" : ", unless " + unless);
         return object.loss(Loss.CHANGE_BY_HAND, step, what);
     }

@@ -122,8 +122,8 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         if (!claim.isEmpty()) {
             losses.add(Problem.warning(
                     claim,
-                    "kha keeps the cluster already, and the order of the masters, nginx's settings, a network other than the bridge, and programs are not read back",
-                    "use the cluster's own definition if you have it"));
+                    "kha already manages this cluster. Adoption cannot read back the order of the masters, nginx's settings, a network other than the bridge, or the source of the binaries",
+                    "use the cluster's original definition if you have it"));
         }
         var cluster = FoundDefinition.of(
                 claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes, entry.wording());
@@ -161,9 +161,9 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         if (timer.isPresent() && cluster.etcd().existing().isPresent()) {
             warnings.accept(Problem.warning(
                     "maintenance.snapshots",
-                    "the definition has no timer, because it takes etcd for an existing one; the members have "
+                    "the definition has no snapshot timer, because it treats etcd as an existing one that kha does not manage. The members have "
                             + timer.get(),
-                    "add the timer when you define kha's own etcd, or an apply deletes the snapshots"));
+                    "add the snapshot timer when you let kha manage etcd, because otherwise an apply deletes the snapshots"));
             return cluster;
         }
         return timer.map(found -> cluster.with(c -> c.maintenance(m -> m.snapshots(found))))

@@ -90,7 +90,7 @@ record BackupFile(BackupContents contents, long bytes) {
 
     static String remedy(IOException e) {
         return (e instanceof InvalidCipherTextIOException ? "check the passphrase, or " : "")
-                + "take another backup's file";
+                + "use another backup file";
     }
 
     /** Reads a backup's own file or stream. */
@@ -147,7 +147,7 @@ record BackupFile(BackupContents contents, long bytes) {
             }
             plain.transferTo(OutputStream.nullOutputStream());
             if (about.path("format").asInt() != 1 || bytes == 0 || keys.isEmpty()) {
-                throw new IOException("the file is no whole backup of format 1");
+                throw new IOException("the file is not a complete backup of format 1");
             }
             return new BackupFile(
                     BackupContents.from(about, Instant.parse(about.path("taken").asText()), keys), bytes);
@@ -161,7 +161,7 @@ record BackupFile(BackupContents contents, long bytes) {
     private static JsonNode about(InputStream in) throws IOException {
         var text = new String(in.readNBytes(16 << 20), StandardCharsets.UTF_8);
         if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
-            throw new IOException("its " + ABOUT + " is too large for this program's memory");
+            throw new IOException("its " + ABOUT + " is too large for the Java heap");
         }
         return JSON.readTree(text);
     }

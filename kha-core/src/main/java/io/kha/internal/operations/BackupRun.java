@@ -86,7 +86,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         var named = cluster.host(survivor);
         if (!cluster.etcdMembers().contains(named)) {
             throw new IllegalArgumentException(
-                    survivor + " is no member of etcd; the members are " + cluster.etcdMembers());
+                    survivor + " is not an etcd member; the members are " + cluster.etcdMembers());
         }
         return made(listener, true, fleet -> {
             BackupAllowed.require(fleet, List.of(named));
@@ -200,11 +200,11 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             Files.copy(part.path(), out);
             out.flush();
             if (out instanceof PrintStream printing && printing.checkError()) { // it throws nothing
-                throw new IOException("it did not take all bytes, so discard what has arrived");
+                throw new IOException("the stream did not accept all bytes, so discard what has arrived");
             }
             return bytes;
         } catch (IOException | UnknownRead e) {
-            throw ErrorCode.BACKUP_PROBLEM.exception("no whole backup was written to the stream: " + e.getMessage(), e);
+            throw ErrorCode.BACKUP_PROBLEM.exception("no complete backup was written to the stream: " + e.getMessage(), e);
         }
     }
 

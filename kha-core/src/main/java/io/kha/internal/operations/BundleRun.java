@@ -39,7 +39,7 @@ public final class BundleRun {
         requireTrusted(cluster);
         if (!Artifacts.existFor(cluster.kubernetes())) {
             throw ErrorCode.UNSUPPORTED.exception("kha tries downloads only for Kubernetes 1.24 and later: for "
-                    + cluster.kubernetes() + ", a plan checks the programs that the definition names");
+                    + cluster.kubernetes() + ", a plan checks the binaries that the definition names");
         }
         wishes.require("nothing was tried");
         var watcher = new DownloadEvents(wishes.listener(), Cancellation.create(), cluster.wording());
@@ -52,7 +52,7 @@ public final class BundleRun {
             }
             throw ErrorCode.LOCAL_IO.exception(
                     "cannot try the downloads (" + e
-                            + "): make sure that the temporary folder has room and can be written",
+                            + "): make sure that the temporary directory has room and can be written",
                     e);
         }
     }
@@ -62,7 +62,7 @@ public final class BundleRun {
         requireTrusted(given);
         if (!Artifacts.existFor(given.kubernetes())) {
             throw ErrorCode.UNSUPPORTED.exception("kha writes bundles only for Kubernetes 1.24 and later: for "
-                    + given.kubernetes() + ", give the definition a folder of programs and archives of images");
+                    + given.kubernetes() + ", give the definition a directory of binaries and image archives");
         }
         wishes.require("no bundle was written");
         var cluster = given.with(c -> c.downloads(same -> same)); // as the bundle's setting will
@@ -84,7 +84,7 @@ public final class BundleRun {
             }
             throw ErrorCode.LOCAL_IO.exception(
                     "no bundle was written to " + file + " (" + e
-                            + "): make sure that its folder and the temporary one have room and can be written",
+                            + "): make sure that its directory and the temporary one have room and can be written",
                     e);
         }
     }

@@ -115,12 +115,12 @@ public record ClusterJob(
         // Only an ordinary plan knows what is left of etcd.
         var lost = canLeave
                 ? Remedies.ifLost(cluster)
-                : "; if it is lost for good, " + Remedy.PLAN.in(cluster) + " tells how to go on";
+                : "; if it is lost for good, " + Remedy.PLAN.in(cluster) + " shows how to continue";
         return switch (name.get(0)) {
             case APPLY ->
                 ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host)) + (canLeave ? lost : "");
             case RENEW ->
-                (canLeave ? "; or go on without it: " + Remedy.RENEW_WITHOUT.in(cluster, List.of(host)) : "") + lost;
+                (canLeave ? "; or continue without it: " + Remedy.RENEW_WITHOUT.in(cluster, List.of(host)) : "") + lost;
             case RESET_CLUSTER -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
             case RESTORE ->
                 "; or keep it switched off, and "

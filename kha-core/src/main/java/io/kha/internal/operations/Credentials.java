@@ -68,7 +68,7 @@ public record Credentials(Engine engine, Cluster cluster) {
                     fleet,
                     cluster.hosts(),
                     ErrorCode.UNREADABLE_STATE,
-                    "the list of certificates would have gaps: " + String.join("; ", status.unknown()) + ". "
+                    "the list of certificates would be incomplete: " + String.join("; ", status.unknown()) + ". "
                             + Remedy.STATUS_CERTIFICATES.in(cluster) + " lists what can be read");
         }
         return status.certificates();
@@ -166,11 +166,11 @@ public record Credentials(Engine engine, Cluster cluster) {
     public List<Path> requests(String... absent) throws InterruptedException {
         if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {
             throw ErrorCode.UNSUPPORTED.exception("kha signs the certificates of " + cluster.name()
-                    + " itself: for requests, set " + Remedy.SIGNED_IN.in(cluster));
+                    + " itself: to get signing requests for an external CA, set " + Remedy.SIGNED_IN.in(cluster));
         }
         var names = HostNames.of(cluster, absent);
         engine.carryOut(
-                cluster, ClusterJob.apply(RequestsMade.recipe(), Inventory.EMPTY, names), "no request was made");
+                cluster, ClusterJob.apply(RequestsMade.recipe(), Inventory.EMPTY, names), "no certificate signing request was created");
         var fleet = engine.read(cluster, cluster.hosts(), host -> RequestsMade.reads(host, cluster));
         var silent = cluster.hosts().stream()
                 .filter(host -> !fleet.answers(host) && !names.contains(host.name()))

@@ -145,7 +145,7 @@ public final class DeepVerification {
     }
 
     private void notTried(Host node, String why) {
-        findings.error(PODS, node.name(), "no pod runs there, so nothing was tried on this node: " + why, AGAIN);
+        findings.error(PODS, node.name(), "no test pod runs on this node, so the node was not tested: " + why, AGAIN);
     }
 
     private List<Running> started(ProbeObjects objects, List<ProbePod> pods) throws InterruptedException {
@@ -162,7 +162,7 @@ public final class DeepVerification {
         for (var pod : pods) {
             var status = states.get(pod.name());
             if (status == null) {
-                notTried(pod.node(), "somebody has deleted the pod");
+                notTried(pod.node(), "somebody has deleted the test pod");
             } else if (status.path("phase").asText().equals("Running") && !isStarting(status)) {
                 var addresses = status.path("podIPs").findValuesAsText("ip");
                 running.add(new Running(
@@ -171,7 +171,7 @@ public final class DeepVerification {
                 findings.warning(
                         PODS,
                         pod.node().name(),
-                        "the node has as many pods as its kubelet takes, so nothing was tried on it",
+                        "the node has reached its kubelet's pod limit, so it was not tested",
                         "move a pod to another node, then verify again");
             } else {
                 notTried(pod.node(), cause(status, objects.warning(pod.name())));
@@ -195,8 +195,8 @@ public final class DeepVerification {
                 .findFirst()
                 .orElse(
                         isStarting(status)
-                                ? "the pod has not started within " + START.toSeconds() + " s"
-                                : "the pod has ended: " + state);
+                                ? "the test pod has not started within " + START.toSeconds() + " s"
+                                : "the test pod has terminated: " + state);
     }
 
     /** The masters take turns, so each apiserver is used and the cost grows as the nodes do. */
@@ -204,7 +204,7 @@ public final class DeepVerification {
             throws InterruptedException {
         if (running.size() == 1) {
             findings.warning(
-                    ProbeFindings.NETWORK, "", "only one pod runs, so the way between pods was not tried", AGAIN);
+                    ProbeFindings.NETWORK, "", "only one test pod runs, so pod-to-pod traffic was not tested", AGAIN);
         }
         var hasDns = cluster.binaries().map(Binaries::hasDns).orElse(true);
         if (!hasDns) {
@@ -237,8 +237,7 @@ public final class DeepVerification {
     }
 
     private void remove(ProbeObjects objects) throws InterruptedException {
-        var remedy = "the next deep verification deletes them again; so does: kubectl -n kube-system delete"
-                + " pod,service,networkpolicy -l " + ProbeObjects.LABEL;
+        var remedy = "the next deep verification deletes them; or run: kubectl -n kube-system delete pod,service,networkpolicy -l " + ProbeObjects.LABEL;
         try {
             try {
                 objects.delete();
@@ -256,12 +255,12 @@ public final class DeepVerification {
                 findings.warning(
                         CLEANUP,
                         "",
-                        left.size() + " of kha's objects have not gone within " + STOP.toSeconds() + " s, such as "
+                        left.size() + " of kha's test objects were not deleted within " + STOP.toSeconds() + " s, such as "
                                 + left.get(0),
                         "check the kubelets of their nodes; " + remedy);
             }
         } catch (KhaException e) {
-            findings.warning(CLEANUP, "", "kha's objects may still be there: " + e.getMessage(), remedy);
+            findings.warning(CLEANUP, "", "kha's test objects may still exist: " + e.getMessage(), remedy);
         }
     }
 }

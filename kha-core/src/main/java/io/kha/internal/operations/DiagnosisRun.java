@@ -155,16 +155,16 @@ public record DiagnosisRun(
         try {
             return inventory.get();
         } catch (KhaException e) {
-            missing.add("the checks were made without the definition's programs and images: " + e.getMessage());
+            missing.add("the checks were made without the definition's binaries and images: " + e.getMessage());
             return Inventory.EMPTY;
         }
     }
 
     private String readme(String at, List<String> missing) {
         return "A diagnosis of the cluster " + cluster.name() + ", made by kha at " + at + ".\n\n" + """
-            Begin with findings.txt, and with failure.txt if it is there. The folder hosts has the journals,
+            Begin with findings.txt, and with failure.txt if it is there. The directory hosts has the journals,
             the logs of the system's pods, the output of kha's failed commands, and the settings of each host.
-            Secrets are replaced by ******. Of a long log, only the end is here.
+            Secrets are replaced by ******. Only the end of a long log is included.
 
             """
                 + (missing.isEmpty() ? "Nothing is missing." : "Missing:\n- " + String.join("\n- ", missing));

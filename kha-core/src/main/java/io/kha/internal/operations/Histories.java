@@ -64,7 +64,7 @@ public final class Histories {
                         new Event.Warned(
                                 other.name(),
                                 "history",
-                                "this master may know of later applies, but " + e.getMessage()));
+                                "this master may have newer history entries, but " + e.getMessage()));
             }
         }
         return History.merged(all);

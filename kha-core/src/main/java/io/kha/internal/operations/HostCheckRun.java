@@ -92,7 +92,7 @@ public final class HostCheckRun {
                                 Severity.WARNING,
                                 LinkFaults.PORTS,
                                 host.name(),
-                                "the host is out for repair, so nothing was tried there",
+                                "the host is out for repair, so it was not checked",
                                 "to check it before it comes back, remove it from " + Remedy.OUT_FOR_REPAIR.in(cluster)
                                         + " and check before you apply"));
                 continue;
@@ -124,8 +124,8 @@ public final class HostCheckRun {
                     Severity.WARNING,
                     LinkFaults.PORTS,
                     "",
-                    "the ports of the pods' network were not tried, because kha does not know them",
-                    "open those that its documentation names"));
+                    "the ports of the pod network were not tested, because kha does not know them",
+                    "open the ports that the CNI plugin's documentation lists"));
         }
         var checks = List.of(ANSWERS, SudoRecording.ID, LinkFaults.PORTS, LinkFaults.MTU);
         var all = members.isEmpty() ? checks : Lists.with(checks, DiskTimes.ID);
@@ -183,7 +183,7 @@ public final class HostCheckRun {
                     Severity.WARNING,
                     LinkFaults.PORTS,
                     closed.size() == 1 ? closed.get(0).name() : "",
-                    "packets were followed only up to the firewall of " + LinkFaults.names(closed)
+                    "connectivity was tested only up to the firewall of " + LinkFaults.names(closed)
                             + ", which kha has yet to open",
                     "apply the definition" + AGAIN));
         }
@@ -241,7 +241,7 @@ public final class HostCheckRun {
                         Severity.ERROR,
                         check,
                         host.name(),
-                        what + " cannot be tried: " + reason,
+                        what + " cannot be tested: " + reason,
                         "fix that cause" + AGAIN));
             }
         } catch (UnknownRead e) {
@@ -259,7 +259,7 @@ public final class HostCheckRun {
                             Severity.ERROR,
                             ANSWERS,
                             e.host().name(),
-                            "this host cannot be tried: " + reason,
+                            "this host cannot be tested: " + reason,
                             Remedies.of(e) + AGAIN));
         }
     }

@@ -182,7 +182,7 @@ public final class Inventories implements AutoCloseable {
             }
             return temporary.folder();
         } catch (IOException e) {
-            throw ErrorCode.LOCAL_IO.exception("cannot make a temporary folder for downloads: " + e.getMessage(), e);
+            throw ErrorCode.LOCAL_IO.exception("cannot make a temporary directory for downloads: " + e.getMessage(), e);
         }
     }
 

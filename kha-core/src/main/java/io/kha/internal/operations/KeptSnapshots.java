@@ -65,7 +65,7 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
             return restores.plan(cluster, apply, backup);
         } catch (IOException e) {
             throw ErrorCode.LOCAL_IO.exception(
-                    "the snapshot " + name + " cannot be copied into the temporary folder: " + e.getMessage(), e);
+                    "the snapshot " + name + " cannot be copied into the temporary directory: " + e.getMessage(), e);
         }
     }
 }

@@ -76,7 +76,7 @@ public final class KubeconfigFile {
             throw ErrorCode.LOCAL_IO.exception(
                     given + " was not changed: "
                             + (e instanceof FileAlreadyExistsException && Files.exists(Path.of(given + ".lock"))
-                                    ? "another program is writing it; try again, or remove " + given
+                                    ? "another process is writing it; try again, or remove " + given
                                             + ".lock if none is"
                                     : e instanceof AccessDeniedException
                                             ? "this user may not write " + e.getMessage()

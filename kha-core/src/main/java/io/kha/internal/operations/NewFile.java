@@ -25,7 +25,7 @@ public final class NewFile {
             throw ErrorCode.LOCAL_IO.exception(file
                     + (Files.exists(file)
                             ? " exists, and kha overwrites no " + what + ": give another name"
-                            : " cannot be written, because there is no folder " + folder
+                            : " cannot be written, because there is no directory " + folder
                                     + ": create it, or give another path"));
         }
         return whole(file, what, work);

@@ -58,7 +58,7 @@ final class ProbeFindings {
             error(
                     EXEC,
                     node,
-                    "`kubectl exec` fails, so the network, the Service and DNS were not tried from this node, or not to the end: "
+                    "`kubectl exec` fails, so the network, the Service and DNS were not fully tested from this node: "
                             + said(probe),
                     kubelet);
         }
@@ -93,8 +93,8 @@ final class ProbeFindings {
                     MTU,
                     node,
                     "small packets pass between a pod and a pod on " + peer + " (" + address
-                            + "), but those of the pod's MTU, " + mtu + " bytes, are lost",
-                    "give all links between the two nodes the same MTU, or lower that of the pods' network");
+                            + "), but packets as large as the pod's MTU, " + mtu + " bytes, are lost",
+                    "give all links between the two nodes the same MTU, or lower the MTU of the pod network");
         }
         if (pod.mtu() > 0 && mtu > pod.mtu()) {
             warning(
@@ -102,7 +102,7 @@ final class ProbeFindings {
                     node,
                     "a new pod has an MTU of " + mtu + ", but its node only " + pod.mtu()
                             + ", so large answers from outside the cluster can be lost",
-                    "apply a plan, or lower the MTU in the settings of the pods' network");
+                    "apply a plan, or lower the MTU in the settings of the pod network");
         }
     }
 
@@ -120,8 +120,8 @@ final class ProbeFindings {
             error(
                     DNS,
                     node,
-                    "a pod cannot look up the name of a new Service, so names outside the cluster were not judged",
-                    "check the pods' way to Services, and read the log of the DNS: kubectl -n kube-system logs -l k8s-app=kube-dns");
+                    "a pod cannot look up the name of a new Service, so names outside the cluster were not tested",
+                    "check that pods can reach Services, and read the log of the DNS: kubectl -n kube-system logs -l k8s-app=kube-dns");
         } else if (ProbePod.found("upstream", output).contains("silent")) {
             withoutUpstream.add(node);
         }
@@ -156,7 +156,7 @@ final class ProbeFindings {
                     hasNoNameServer() ? Severity.WARNING : Severity.ERROR,
                     UPSTREAM,
                     "",
-                    "pods cannot look up names outside the cluster: its DNS gets no answer from the name servers behind it (asked on "
+                    "pods cannot look up names outside the cluster: its DNS gets no answer from the upstream name servers (asked on "
                             + withoutUpstream.get(0)
                             + (withoutUpstream.size() > 1 ? " and " + (withoutUpstream.size() - 1) + " more)" : ")"),
                     "let pods reach the servers in the nodes' resolv.conf, or name others in "

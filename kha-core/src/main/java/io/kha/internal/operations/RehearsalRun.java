@@ -61,7 +61,7 @@ public final class RehearsalRun {
         if (!Release.of(cluster).bindsTokens()) {
             throw refused(
                     ErrorCode.UNSUPPORTED,
-                    "it needs Kubernetes 1.21 or later: restore the backup onto spare hosts instead");
+                    "a rehearsal needs Kubernetes 1.21 or later: restore the backup onto spare hosts instead");
         }
         this.engine = engine;
         this.cluster = cluster;
@@ -77,7 +77,7 @@ public final class RehearsalRun {
     private static KhaException noRoom(IOException e) {
         return refused(
                 ErrorCode.LOCAL_IO,
-                "this machine's temporary folder does not take a copy of it (" + e.getMessage()
+                "this machine's temporary directory cannot hold a copy of the backup (" + e.getMessage()
                         + "): make room there, or name another with -Djava.io.tmpdir");
     }
 
@@ -156,7 +156,7 @@ public final class RehearsalRun {
 
     private RehearsalHost choose(Fleet fleet, long packed, long bytes) {
         var fit = new ArrayList<RehearsalHost>();
-        var obstacles = new StringBuilder("no master can run it");
+        var obstacles = new StringBuilder("no master can run the rehearsal");
         for (var master : cluster.masters()) {
             var host = new RehearsalHost(master, cluster, fleet.inventory());
             host.obstacle(fleet, packed, bytes)
@@ -176,18 +176,18 @@ public final class RehearsalRun {
         if (ClusterIdentity.of(master).isNotFrom(contents.identity())) {
             throw refused(
                     ErrorCode.OTHER_CLUSTER,
-                    "it is of another cluster than these masters of " + cluster.name()
-                            + ": take that cluster's definition, or another backup");
+                    "the backup is from a different cluster than these masters of " + cluster.name()
+                            + ": use that cluster's definition, or another backup");
         }
         var missing = contents.missingKeys(cluster);
         if (!missing.isEmpty()) {
-            failures.add("the definition lacks a key of the backup's Secrets (" + String.join(", ", missing)
-                    + "): add the keys of that time to encryptionKeys");
+            failures.add("the definition lacks an encryption key for the backup's Secrets (" + String.join(", ", missing)
+                    + "): add the keys that were in use when the backup was made to encryptionKeys");
         }
         var differences = contents.differences(cluster).values();
         if (!differences.isEmpty()) {
-            warnings.add("a restore needs the definition of the backup's time, which differs in "
-                    + String.join(", ", differences) + "; this rehearsal used Kubernetes " + version);
+            warnings.add("a restore needs the definition as it was when the backup was made, which differs in "
+                    + String.join(", ", differences) + ". This rehearsal used Kubernetes " + version);
         }
         new SavedEtcd(contents)
                 .alarm()
@@ -208,7 +208,7 @@ public final class RehearsalRun {
         if (encryption.filter(OwnEncryption::needsKms).isPresent()) {
             throw refused(
                     ErrorCode.UNSUPPORTED,
-                    "its Secrets need a KMS plugin, which a rehearsal cannot reach: restore it onto spare hosts instead");
+                    "the backup's Secrets need a KMS plugin, which a rehearsal cannot reach: restore it onto spare hosts instead");
         }
         encryption.ifPresent(file -> keys.put(RehearsalHost.ENCRYPTION, file));
         return keys;

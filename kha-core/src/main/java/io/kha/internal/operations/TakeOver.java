@@ -43,7 +43,7 @@ public final class TakeOver {
             failed.forEach((host, why) -> reasons.add(host.name() + " (" + why.getMessage() + ")"));
             throw ErrorCodes.causedBy(
                     List.copyOf(failed.values()),
-                    "some hosts were not taken over: " + String.join("; ", reasons) + ": make them reachable, then "
+                    "some hosts were not taken over: " + String.join("; ", reasons) + ". Make them reachable, then "
                             + Remedy.TAKE_OVER_AGAIN.in(cluster));
         }
         return hosts;

@@ -114,8 +114,7 @@ public final class Elevation {
     /** What to do about a script that did not start. */
     String remedy(String complaint) {
         if (complaint.contains(" has expired") || complaint.contains(" is expired")) { // by sshd, PAM or sudo
-            return "an expired password or account also stops logins by key: change the password on the host,"
-                    + " or have root lift the expiry with `chage -d \"$(date +%F)\" -M -1 -E -1 USER`";
+            return "an expired password or account also blocks SSH key authentication: change the password on the host, or have root lift the expiry with `chage -d \"$(date +%F)\" -M -1 -E -1 USER`";
         }
         if (!sudo) {
             return "the user's login shell must run commands (unlike nologin or rbash), and the host needs /bin/sh and dd";

@@ -54,7 +54,7 @@ record ReadFailures(Transcript transcript) {
         }
         return exit == 124 || exit == 137
                 ? program + " did not answer in time"
-                : program + " ended with exit status " + exit;
+                : program + " failed with exit status " + exit;
     }
 
     private static String line(List<String> lines, String about) {

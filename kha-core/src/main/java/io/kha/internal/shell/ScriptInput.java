@@ -139,7 +139,7 @@ final class ScriptInput {
         private static final long serialVersionUID = 1L;
 
         ChangedException(Content.Local local, String why) {
-            super("the local file " + local.path() + " is not as planned: " + why);
+            super("the local file " + local.path() + " differs from the plan: " + why);
         }
     }
 }

@@ -18,7 +18,7 @@ public final class Words {
             throw new IllegalArgumentException("a command's argument must not contain a zero byte");
         }
         if (!new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8).equals(value)) {
-            throw new IllegalArgumentException("a command's argument must not contain half of a character");
+            throw new IllegalArgumentException("a command's argument must not contain an unpaired surrogate");
         }
         return "'" + value.replace("'", "'\\''") + "'";
     }

@@ -45,8 +45,8 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
                         host,
                         op,
                         step.id(),
-                        "this can delete or overwrite something, and the step " + step.id()
-                                + " does not say what is lost; check it in the plan's diff"))
+                        "this operation can delete or overwrite something, and the step " + step.id()
+                                + " does not say what is lost. Check it in the plan's diff"))
                 .toList();
     }
 

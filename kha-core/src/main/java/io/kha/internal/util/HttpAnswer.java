@@ -156,7 +156,7 @@ public final class HttpAnswer extends BulkStream {
 
     private EOFException cutOff() {
         return new EOFException(
-                lines == 0 ? "the server ended the connection without an answer" : "the answer was cut off");
+                lines == 0 ? "the server closed the connection without an answer" : "the answer was cut off");
     }
 
     private static ProtocolException notHttp(String what) {

@@ -125,7 +125,7 @@ class BundleFileTest {
     void aCutFileIsRefused() throws IOException {
         for (int size = 41; size < whole.length; size += 7) {
             Files.write(file, Arrays.copyOf(whole, size));
-            refused("cut off or damaged", "copy the file again");
+            refused("truncated or damaged", "copy the file again");
         }
     }
 
@@ -152,8 +152,8 @@ class BundleFileTest {
     void allDamagesAreNamed() throws IOException {
         zip("bundle.json", INDEX.json(), PROGRAM.path(), "a pr0gram", IMAGE.path(), "an image".repeat(100_000));
         refused(
-                "the program kubelet 1.33.4 for amd64 has another",
-                "the image example.org/shop:1 for amd64 has another");
+                "the program kubelet 1.33.4 for amd64 does not have the size",
+                "the image example.org/shop:1 for amd64 does not have the size");
         zip("bundle.json", INDEX.json(), PROGRAM.path(), "a program", "../../outside", "");
         refused("\"../../outside\" is not in its list", "shop:1 for amd64 is listed, but missing");
         zip("bundle.json", INDEX.json().replace(IMAGE.sha256(), "../outside"));

@@ -51,7 +51,7 @@ class GetTest {
             assertEquals("content", read(network, mirror.at("/x/a")));
             assertEquals(List.of(BASIC, BASIC), mirror.headers("authorization"));
             assertEquals("/c?sig=a%2Fb", store.requests.get(0).path());
-            var message = refused(() -> read(network, mirror.at("/e")), "a login does not follow a redirect");
+            var message = refused(() -> read(network, mirror.at("/e")), "credentials are not sent after a redirect");
             assertFalse(message.contains("hidden"), message);
             assertEquals("content", read(network, store.at("/c")));
             assertEquals(List.of("", "", ""), store.headers("authorization"));
@@ -119,7 +119,7 @@ class GetTest {
                             proxy.requests.get(0).line());
                     assertEquals(List.of(""), proxy.headers("authorization"));
                     var wrong = QUICK.through(proxy(proxy).password(Secret.of("wrong")));
-                    refused(() -> read(wrong, address), "the proxy refuses the login");
+                    refused(() -> read(wrong, address), "the proxy rejects the credentials");
                     refused(() -> read(network, URI.create("https://other.test/a")), "other.test:443 is not trusted");
                 }
             }
@@ -173,7 +173,7 @@ class GetTest {
         })) {
             refused(() -> read(QUICK, site.at("/limit")), "limits the rate", "try again in 3600 s");
             refused(() -> read(QUICK, site.at("/ssh")), "does not speak HTTP");
-            refused(() -> read(QUICK, site.at("/a")), "whether it needs a login");
+            refused(() -> read(QUICK, site.at("/a")), "whether it needs credentials");
             refused(() -> read(QUICK.login(site.at(""), LOGIN), site.at("/a")), "check the user and the password");
             site.requests.removeIf(request -> request.number() < 4);
             refused(() -> read(QUICK, site.at("/busy")), "the status 503");

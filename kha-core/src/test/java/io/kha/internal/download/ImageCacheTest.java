@@ -206,11 +206,11 @@ class ImageCacheTest {
         var name = registry.name() + "/few:1";
         refused(() -> cache(network).pull(name, BOTH), "only for linux/amd64, linux/s390x, not for linux/arm64");
         refused(() -> cache(network).pull(name + "-s390x", AMD64), "only for linux/s390x, not for linux/amd64");
-        refused(() -> cache(network).pull(name + "0", AMD64), "cannot pull " + name + "0", "it has no such image");
-        refused(() -> cache(QUICK).pull(name, AMD64), "refuses access", "whether it needs a login");
+        refused(() -> cache(network).pull(name + "0", AMD64), "cannot pull " + name + "0", "the registry has no such image");
+        refused(() -> cache(QUICK).pull(name, AMD64), "refuses access", "whether it needs credentials");
         var wrong = QUICK.login(URI.create("https://" + registry.name()), new RegistryLogin("me", Secret.of("no")));
         refused(() -> cache(wrong).pull(name, AMD64), "refuses access", "and the login");
-        refused(() -> cache(Network.direct()).pull(name, AMD64), "its certificate is not trusted");
+        refused(() -> cache(Network.direct()).pull(name, AMD64), "the registry's certificate is not trusted");
         var image = new Manifest(Files.readAllBytes(registry.data(index.images().get("amd64"))));
         var layer = registry.data(image.layers().get(0));
         Files.write(layer, new byte[(int) Files.size(layer)]);
@@ -256,8 +256,8 @@ class ImageCacheTest {
             var wrong = through.through(login.password(Secret.of("hidden")));
             var message = refused(
                     () -> new ImageCache(folder, wrong, mirrors, Watcher.NONE).pull("site.test/app:1", AMD64),
-                    "from " + mirror.at("") + ": it limits the rate of pulls",
-                    "nor from https://site.test: the proxy wants another login");
+                    "from " + mirror.at("") + ": the registry limits the rate of pulls",
+                    "nor from https://site.test: the proxy requires valid credentials");
             assertFalse(message.contains("hidden"), message);
         }
     }

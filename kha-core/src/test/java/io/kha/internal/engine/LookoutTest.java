@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 
 /** A host on which no wait and no command succeeds, and whose logs may say why. */
 class LookoutTest implements Transport {
-    private static final String AGAIN = ", then apply again; finished steps are not repeated";
+    private static final String AGAIN = ", then apply again (finished steps are not repeated)";
     private static final Op INIT = Awaiting.KUBEADM.on(
             new Op.Exec(List.of("kubeadm", "init"), null, "kubeadm-init", Duration.ofMinutes(10), Map.of()));
 
@@ -79,7 +79,7 @@ class LookoutTest implements Transport {
         logs = ends("etcd", "write wal: no space left on device");
         var failure = failure(await("etcd has a quorum", Awaiting.ETCD));
         assertEquals(
-                "kha stopped waiting: a program keeps failing\netcd on m1 ends again and again:\n"
+                "kha stopped waiting: a component keeps failing\netcd on m1 keeps crashing:\n"
                         + "  write wal: no space left on device",
                 failure.said().strip());
         assertEquals("free space on the host" + AGAIN, failure.remedy());
@@ -101,7 +101,7 @@ class LookoutTest implements Transport {
                 new Op.Unit("shop.service", Op.Unit.Action.RESTART),
                 new Op.Await("orders are taken", List.of("false"), Duration.ofMinutes(3), Duration.ofSeconds(1)));
         assertTrue(
-                failure.said().contains("shop on m1 ends again and again:\n  cannot log in with ******"),
+                failure.said().contains("shop on m1 keeps crashing:\n  cannot log in with ******"),
                 failure::said);
         assertEquals("fix the cause shown above" + AGAIN, failure.remedy());
     }
@@ -112,7 +112,7 @@ class LookoutTest implements Transport {
         var failure = failure(INIT);
         assertEquals(List.of("kha-kubeadm-init.service"), stopped);
         assertEquals(
-                "3\n4\n5\n6\n7\nkha stopped the command: a program keeps failing\nkubelet on m1 ends again and again:\n  Error: unknown flag: --nope",
+                "3\n4\n5\n6\n7\nkha stopped the command: a component keeps failing\nkubelet on m1 keeps crashing:\n  Error: unknown flag: --nope",
                 failure.said().strip());
         assertEquals("fix the cause shown above" + AGAIN, failure.remedy());
     }
@@ -179,8 +179,7 @@ class LookoutTest implements Transport {
                 "containerd", "containerd unit level=error msg=\"context deadline exceeded\"\n",
                 "kubelet", "kubelet unit net/http: TLS handshake timeout\n");
         assertEquals(
-                "no program has failed, but their logs show timeouts, so the host may be too slow or overloaded: give it more CPU,"
-                        + " memory or a faster disk, or let kubeadm wait longer, as by"
+                "no component has failed, but the logs show timeouts, so the host may be too slow or overloaded: give it more CPU, memory or a faster disk, or let kubeadm wait longer, for example with"
                         + " .kubeadm(k -> k.timeout(Duration.ofMinutes(15)))" + AGAIN,
                 failure(INIT).remedy());
         logs = Map.of("kubelet", "kubelet unit dial tcp 10.0.0.80:8443: connect: connection timed out\n");
@@ -192,7 +191,7 @@ class LookoutTest implements Transport {
         logs = ends("etcd", "write wal: no space left on device");
         var failure = failure(new Op.Unit("kha-etcd.service", Op.Unit.Action.START_NO_WAIT));
         assertEquals(
-                "the step still finds something to change: to do\netcd on m1 has ended with an error:\n"
+                "the step still finds something to change: to do\netcd on m1 has exited with an error:\n"
                         + "  write wal: no space left on device",
                 failure.said().strip());
         assertEquals("free space on the host" + AGAIN, failure.remedy());
@@ -209,7 +208,7 @@ class LookoutTest implements Transport {
                 o -> o.executor(Runnable::run).recipe(Recipe.of(List.of())).check(check))) {
             var findings = kha.verify(bench.cluster).findings().toString();
             assertTrue(
-                    findings.contains("kubelet on m1 has ended with an error: Error: the certificate has expired"),
+                    findings.contains("kubelet on m1 has exited with an error: Error: the certificate has expired"),
                     findings);
         }
     }

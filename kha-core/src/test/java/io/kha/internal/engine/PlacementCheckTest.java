@@ -27,7 +27,7 @@ class PlacementCheckTest {
                     List.of(Problem.error(
                             "drain on m1",
                             "the step is placed on a host but has an operation for the Kubernetes API: delete node x",
-                            "move the operation to a step of its own that is placed on Fleet.API")),
+                            "move the operation to a separate step that is placed on Fleet.API")),
                     kha.plan(bench.cluster).errors());
         }
         assertEquals(List.of(), bench.log());

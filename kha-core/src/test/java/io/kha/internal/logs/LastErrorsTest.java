@@ -60,7 +60,7 @@ class LastErrorsTest {
     @Test
     void aCauseIsToldWithoutTheErrorsThatFollowFromIt() {
         assertEquals(
-                "kube-apiserver on m1 has ended with an error:\n  " + NO_FILE + "\n",
+                "kube-apiserver on m1 has exited with an error:\n  " + NO_FILE + "\n",
                 errors(pod(1, NO_FILE) + pod(2, NO_FILE) + REFUSED).text());
     }
 
@@ -94,7 +94,7 @@ class LastErrorsTest {
         assertEquals(3, ending(false, failed, failed, failed));
         assertEquals(0, ending(false, failed, failed, "", ""), "it has come up");
         assertEquals(
-                "etcd on m1 has ended with an error:\n  " + words + "\n",
+                "etcd on m1 has exited with an error:\n  " + words + "\n",
                 errors(failed).text());
     }
 
@@ -103,7 +103,7 @@ class LastErrorsTest {
         var logged = "etcd unit {\"level\":\"panic\",\"ts\":\"1\",\"msg\":\"failed to create WAL\","
                 + "\"error\":\"no space left on device\",\"stacktrace\":\"go.etcd.io\"}\n";
         assertEquals(
-                "etcd on m1 has ended with an error:\n  failed to create WAL: no space left on device\n",
+                "etcd on m1 has exited with an error:\n  failed to create WAL: no space left on device\n",
                 errors(logged + unit("etcd", "panic: failed to create WAL")).text());
     }
 

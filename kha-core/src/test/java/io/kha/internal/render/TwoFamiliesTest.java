@@ -59,10 +59,10 @@ class TwoFamiliesTest {
                                         .dualStack(wrong)))
                         .getMessage(),
                 "is more than one network",
-                "10.97.0.0/16 is of the same family as the hosts' first addresses",
+                "10.97.0.0/16 is of the same IP family as the hosts' first addresses",
                 "more node subnets than Kubernetes supports",
                 "contains the address of m1",
-                "10.1.0.3 is of the same family",
+                "10.1.0.3 is of the same IP family",
                 "dualStack.addresses.w4",
                 "w1 has no IPv6 address",
                 "w2 and m1 have the same address",
@@ -89,7 +89,7 @@ class TwoFamiliesTest {
                                                         "{apiVersion: v1, kind: ConfigMap, metadata: {name: net}, data: {pods: '{podSubnet}'}}")))
                         .warnings(),
                 "the leaving host ip-10-0-0-22 has no IPv6 address",
-                "does not name the pods' second network fd00:10:244::/56");
+                "does not name the second pod CIDR fd00:10:244::/56");
     }
 
     @Test

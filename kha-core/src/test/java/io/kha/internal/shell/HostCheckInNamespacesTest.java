@@ -171,7 +171,7 @@ class HostCheckInNamespacesTest {
         assertEquals(
                 List.of(
                         "ERROR w1: packets for UDP port 8472 do not get from w1 to m1, m2; flannel's VXLAN needs them",
-                        "WARNING : packets were followed only up to the firewall of m1, m2, which kha has yet to open"),
+                        "WARNING : connectivity was tested only up to the firewall of m1, m2, which kha has yet to open"),
                 check(cluster()));
     }
 
@@ -180,7 +180,7 @@ class HostCheckInNamespacesTest {
         sh("cp /bin/false w1/bin/perl; ip -n $p-w2 link set eth0 mtu 1333");
         assertEquals(
                 List.of(
-                        "ERROR w1: the ports and the MTU of this host cannot be tried: this host has neither perl nor python3, and needs one of them for this",
+                        "ERROR w1: the ports and the MTU of this host cannot be tested: this host has neither perl nor python3, and needs one of them for this",
                         "WARNING w2: packets of 1500 bytes, the sender's MTU, do not get from m1, m2 to w2 over IPv6, where the MTU is 1333, so large UDP packets are lost",
                         "WARNING w2: packets of 1500 bytes, the sender's MTU, do not get from m1, m2 to w2, where the MTU is 1333, so large UDP packets are lost"),
                 check(cluster()));

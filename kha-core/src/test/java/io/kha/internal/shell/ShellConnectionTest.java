@@ -332,7 +332,7 @@ class ShellConnectionTest {
                 var e = assertThrows(
                         TransportException.class,
                         () -> c.execute(new Batch(List.of(op), List.of(), lease.epoch()), Watch.NONE));
-                assertTrue(e.getMessage().contains("is not as planned"), e.getMessage());
+                assertTrue(e.getMessage().contains("differs from the plan"), e.getMessage());
             }
         }
         assertFalse(Files.exists(folder.resolve("target")));

@@ -40,7 +40,7 @@ public final class Api {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ErrorCode.INTERRUPTED.exception(
-                    "interrupted; the cluster goes on with the changes that it already has", e);
+                    "interrupted; the cluster keeps rolling out the changes that it has already received", e);
         }
     }
 
@@ -105,7 +105,7 @@ public final class Api {
                     .toList();
             return ErrorCode.NOT_FOUND.exception("the cluster has no " + kind + " of " + version + ": "
                     + (others.isEmpty()
-                            ? "install what defines this kind, or take it out of the manifest"
+                            ? "install the CRD of this kind, or remove the object from the manifest"
                             : "write apiVersion: " + others.get(0)));
         });
     }

@@ -72,7 +72,7 @@ final class PodTrouble {
         var scheduled = pod.condition("PodScheduled");
         if (scheduled.text("reason").equals("Unschedulable")) {
             var why = scheduled.text("message");
-            return trouble("no node takes the pod", why, placing(why));
+            return trouble("the pod cannot be scheduled", why, placing(why));
         }
         return containers(pod)
                 .filter(container -> !container.text("ready").equals("true")
@@ -138,15 +138,15 @@ final class PodTrouble {
         }
         if (ended.text("exitCode").equals("0")) {
             return trouble(
-                    name + " ends by itself",
+                    name + " exits without an error",
                     log(container, true),
-                    "run a program that stays, or make the pod a Job's");
+                    "run a long-running command, or use a Job");
         }
         var lines = log(container, true);
         return trouble(
-                name + " ended with exit status " + ended.text("exitCode"),
+                name + " failed with exit status " + ended.text("exitCode"),
                 lines.isBlank() ? ended.text("message") : lines,
-                lines.isBlank() ? READ : "correct what the container's last lines name");
+                lines.isBlank() ? READ : "fix the error in the container's last log lines");
     }
 
     /** The message of the last warning of this kind; empty if there is none. */

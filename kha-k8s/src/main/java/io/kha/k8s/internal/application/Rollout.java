@@ -130,7 +130,7 @@ public final class Rollout {
                     "the cluster",
                     "the pods were not created, or not replaced",
                     "",
-                    "verify the cluster (Kha.verify): a controller-manager has to lead"));
+                    "verify the cluster (Kha.verify): a controller-manager must be the leader"));
         }
         var names = open.keySet().stream().map(Workload::toString).sorted().collect(Collectors.joining(", "));
         return troubles.stream()

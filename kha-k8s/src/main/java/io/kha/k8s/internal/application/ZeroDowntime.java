@@ -51,7 +51,7 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
                                     "RollingUpdate",
                                     "rollingUpdate",
                                     Map.of("maxSurge", "25%", "maxUnavailable", 0))));
-            notes.add("strategy set: a pod goes when another one is ready (maxUnavailable 0)");
+            notes.add("strategy set: an old pod stops only when a new one is ready (maxUnavailable 0)");
         } else if (spec.text("strategy", "type").equals("Recreate")) {
             notes.add("the strategy Recreate stops all pods before new ones start, so requests fail during a rollout");
         }
@@ -92,8 +92,7 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
         }
         if (grace <= SECONDS) {
             notes.add(
-                    "terminationGracePeriodSeconds " + grace + " is too short for a preStop, so requests may fail while"
-                            + " a pod ends: use more than " + SECONDS);
+                    "terminationGracePeriodSeconds " + grace + " is too short for a preStop, so requests may fail while a pod terminates: use more than " + SECONDS);
             return;
         }
         var hook = new ApiRelease(version).hasSleepHook();
@@ -102,8 +101,8 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
                 : Map.of("exec", Map.of("command", List.of("sleep", String.valueOf(SECONDS))));
         container.edit("lifecycle").set("preStop", json(slept));
         notes.add("preStop set: the container " + container.text("name") + " answers for " + SECONDS
-                + " more seconds when its pod ends"
-                + (hook ? "" : " (the image needs the program sleep)"));
+                + " more seconds when its pod terminates"
+                + (hook ? "" : " (the image needs the sleep command)"));
     }
 
     private static JsonNode json(Object tree) {

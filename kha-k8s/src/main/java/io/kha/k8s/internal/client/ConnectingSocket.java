@@ -44,7 +44,7 @@ final class ConnectingSocket extends TunnelSocket {
         } catch (ExecutionException e) {
             throw Failure.cause(e);
         } catch (TimeoutException e) {
-            throw new SocketTimeoutException("no master led to the API within " + millis + " ms");
+            throw new SocketTimeoutException("the API was not reached through any master within " + millis + " ms");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw (IOException) new InterruptedIOException("interrupted").initCause(e);

@@ -94,7 +94,7 @@ final class Unready {
                                 && own.matcher(event.text("involvedObject", "name"))
                                         .matches())
                         .limit(1)
-                        .map(event -> "  no pod can be made: " + event.text("message"))
+                        .map(event -> "  no pod can be created: " + event.text("message"))
                         .toList();
     }
 

@@ -115,8 +115,8 @@ final class AddonObjects {
         var owners = new HashMap<String, Map.Entry<String, Desired>>();
         var own = new ArrayList<Doc>();
         Stream.of(
-                        Map.entry("the pods' network", ClusterApi.networkManifest(cluster)),
-                        Map.entry("the cloud's controller", ClusterApi.cloudManifest(cluster)),
+                        Map.entry("the pod network", ClusterApi.networkManifest(cluster)),
+                        Map.entry("the cloud controller manager", ClusterApi.cloudManifest(cluster)),
                         Map.entry("kha's own manifest", cluster.binaries().isPresent() ? Addons.manifest(cluster) : ""))
                 .filter(manifest -> !manifest.getValue().isEmpty())
                 .forEach(manifest -> Desired.of(manifest.getValue()).forEach(desired -> {
@@ -204,7 +204,7 @@ final class AddonObjects {
             if (first != null && !first.getValue().digest().equals(desired.digest())) {
                 refuse(
                         addon,
-                        first.getKey() + " has " + desired.name() + " already, with other content",
+                        first.getKey() + " already defines " + desired.name() + ", with different content",
                         "keep only one of the two, or make them equal");
             } else {
                 all.put(identity, new Item(placed, desired, known.isEmpty()));

@@ -30,9 +30,9 @@ public final class ApiRecipe {
         Predicate<Cluster> coreDns = it -> ApiRelease.of(it).hasCoreDns();
         Predicate<Cluster> dns = it -> Addons.hasDns(it) && hasNetwork(it);
         var spreadDns = dns.and(it -> NodesReady.nodes(it).size() > 1);
-        var cloud = new Manifest(StepId.CLOUD_CONTROLLER, "the cloud's controller", ClusterApi::cloudManifest);
+        var cloud = new Manifest(StepId.CLOUD_CONTROLLER, "the cloud controller manager", ClusterApi::cloudManifest);
         var flannel = new Manifest(StepId.NETWORK_FLANNEL, "flannel", ClusterApi::networkManifest);
-        var network = new Manifest(StepId.NETWORK_MANIFEST, "the pods' network", ClusterApi::networkManifest);
+        var network = new Manifest(StepId.NETWORK_MANIFEST, "the pod network", ClusterApi::networkManifest);
         var today = List.of(
                 on(kubeadm.and(ClusterInfoEndpoint::isNeeded), new ClusterInfoEndpoint())
                         .after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id()),

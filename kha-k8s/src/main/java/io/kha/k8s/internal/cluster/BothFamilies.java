@@ -41,7 +41,7 @@ final class BothFamilies extends ApiCheck {
                         pod.text("spec", "nodeName"),
                         "the pod " + pod.name() + " has only the address " + addresses.get(0)
                                 + ", but the cluster has IPv4 and IPv6",
-                        "turn on both families in the pods' network, then run `kubectl -n kube-system delete pod "
+                        "turn on both IP families in the pod network, then run `kubectl -n kube-system delete pod "
                                 + pod.name() + "`");
             }
         }

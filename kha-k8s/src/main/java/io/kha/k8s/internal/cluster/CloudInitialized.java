@@ -18,7 +18,7 @@ final class CloudInitialized extends ApiStep {
     CloudInitialized() {
         super(
                 StepId.CLOUD_INITIALIZED,
-                "the cloud's controller has initialized the nodes",
+                "the cloud controller manager has initialized the nodes",
                 new Read.Api(NodesReady.NODES));
     }
 
@@ -45,7 +45,7 @@ final class CloudInitialized extends ApiStep {
 
     private static Op.AwaitCondition await(Fleet fleet) {
         return new Op.AwaitCondition(
-                "the cloud's controller has initialized the nodes",
+                "the cloud controller manager has initialized the nodes",
                 NodesReady.NODES,
                 fleet.answering(NodesReady.nodes(fleet.cluster())).stream()
                         .map(Host::name)

@@ -27,11 +27,11 @@ final class CloudNodes extends ApiCheck {
                 findings.error(
                         host.name(),
                         "no cloud-controller-manager has initialized the node, so it has the taint "
-                                + InitializedNodes.TAINT + " and takes no ordinary pods",
+                                + InitializedNodes.TAINT + " and accepts no ordinary pods",
                         (cloud.controller().isPresent()
                                                 || cloud.controllerChart().isPresent()
                                         ? "apply the cluster; if the controller runs,"
-                                        : "install the cloud's controller, or give its manifest to the definition's cloudProvider; if it runs,")
+                                        : "install the cloud controller manager, or give its manifest to the definition's cloudProvider; if it runs,")
                                 + " its log says why it does not find the machine");
             } else if (!has.equals(wanted)) {
                 findings.error(

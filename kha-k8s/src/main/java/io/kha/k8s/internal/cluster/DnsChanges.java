@@ -115,7 +115,7 @@ final class DnsChanges {
         }
         return Doc.object(api, KUBE_DNS).isPresent()
                 ? "the settings are for CoreDNS, but the cluster runs kube-dns"
-                : "the cluster has no Deployment kube-system/coredns that could take the settings";
+                : "the cluster has no Deployment kube-system/coredns to apply the settings to";
     }
 
     private void set(String name, String value) {
@@ -148,7 +148,7 @@ final class DnsChanges {
                     "dns." + name,
                     "the Corefile of CoreDNS has " + zone
                             + " in one block with other zones or ports, which would change too",
-                    "give it a block of its own " + edit);
+                    "give the zone a separate block " + edit);
         } else if (differs(name, has, servers)) {
             corefile =
                     servers.isEmpty() ? corefile.without(zone) : corefile.forwarding(zone, List.of(servers.split(" ")));

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 final class DnsSet extends ApiStep implements MaintenanceStep {
     private static final String RECORD = "dns";
-    private static final String NOTE = "note which settings of the DNS the definition has";
+    private static final String NOTE = "record which DNS settings the definition has";
 
     DnsSet() {
         super(StepId.DNS_SETTINGS, "the DNS has its settings");
@@ -105,7 +105,7 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
             ops.add(rolledOut());
         }
         var reason = String.join("; ", changes.differences());
-        return Decision.of(reason.isEmpty() ? "the definition has other settings than kha has noted" : reason, ops);
+        return Decision.of(reason.isEmpty() ? "the DNS settings differ from the ones that kha has recorded" : reason, ops);
     }
 
     /** If only the record that a restore brings has settings, the next plan undoes them. */

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 final class FieldsNoted extends ApiStep implements MaintenanceStep {
     private static final String NAME = "kha-fields";
     private static final String PATH = "/api/v1/namespaces/kube-system/secrets/" + NAME;
-    private static final String NOTE = "note which fields the add-ons' objects have";
+    private static final String NOTE = "record which fields the add-ons' objects have";
     private static final String CONTENT = "a short mark for each field";
 
     /** In base64. A Secret holds 1 MiB, which is two versions of this. Further objects are noted without their marks. */
@@ -38,7 +38,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
     private final AddonObjects.Cache cache;
 
     FieldsNoted(AddonObjects.Cache cache) {
-        super(StepId.ADDONS_FIELDS_NOTED, "the fields of manifests are noted", Records.ALL);
+        super(StepId.ADDONS_FIELDS_NOTED, "the fields of manifests are recorded", Records.ALL);
         this.cache = cache;
     }
 
@@ -121,7 +121,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
 
     private static Decision noting(Content body) {
         return Decision.change(
-                "the add-ons have fields that kha has not noted", List.of(ObjectOps.apply(NOTE, PATH, body)));
+                "the add-ons have fields that kha has not recorded", List.of(ObjectOps.apply(NOTE, PATH, body)));
     }
 
     @Override

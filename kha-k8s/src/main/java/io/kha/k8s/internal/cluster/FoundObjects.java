@@ -28,7 +28,7 @@ final class FoundObjects {
     private static final String SECRETS = "/api/v1/namespaces/kube-system/secrets";
     private static final String NAME = "kha-found";
     static final Read.Api READ = new Read.Api(SECRETS + "?fieldSelector=metadata.name%3D" + NAME);
-    private static final String NOTE = "note which objects were there before the add-ons";
+    private static final String NOTE = "record which objects existed before the add-ons";
 
     /** The manager of fields that were given back. With it, kha's next apply does not remove them. */
     private static final String MANAGER = "before-kha";
@@ -153,7 +153,7 @@ final class FoundObjects {
     /** An apply without fields takes away all that only kha has set. */
     static Op leaving(Installed each, Doc there) {
         return ObjectOps.apply(
-                "take kha's fields out of " + each, each.path(), Content.of(named(Doc.parse("{}"), there)));
+                "remove kha's fields from " + each, each.path(), Content.of(named(Doc.parse("{}"), there)));
     }
 
     /** With the uid, an apply does not make anew what has been deleted since. */

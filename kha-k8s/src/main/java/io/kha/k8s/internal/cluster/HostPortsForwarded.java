@@ -50,7 +50,7 @@ final class HostPortsForwarded extends ApiCheck {
                     "the pod " + namespace + "/" + pod.name() + " has no NAT rule for its hostPort "
                             + String.join(", ", dead) + ", as after a firewall reload that flushes all rules",
                     pod.has("metadata", "annotations", RunningPods.HASH)
-                            ? "move this static pod's manifest away until the pod has ended, and back"
+                            ? "move this static pod's manifest out of the manifests directory until the pod has stopped, then move it back"
                             : "recreate the pod: kubectl -n " + namespace + " delete pod " + pod.name());
         }
     }

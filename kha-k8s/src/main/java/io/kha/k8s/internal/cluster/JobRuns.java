@@ -19,7 +19,7 @@ final class JobRuns {
     }
 
     private static String note(String path) {
-        return "note the runs of the Job " + Kinds.namespace(path) + path.substring(path.lastIndexOf('/'));
+        return "record the runs of the Job " + Kinds.namespace(path) + path.substring(path.lastIndexOf('/'));
     }
 
     /** Empty if the Job is new, or an earlier version of kha has made it. */

@@ -49,9 +49,9 @@ final class KindsServed extends ApiStep {
                     "add-on " + addon.name(),
                     "the cluster has no kind " + unknown.get(0).kind() + " of "
                             + unknown.get(0).apiVersion() + ", and no manifest defines it",
-                    "correct apiVersion and kind, add the kind's CustomResourceDefinition, or put the add-on that brings it first");
+                    "correct apiVersion and kind, add the kind's CustomResourceDefinition, or put the add-on that installs it first");
         }
-        return Decision.of("an earlier add-on has to bring them", waits(unknown.stream()));
+        return Decision.of("an earlier add-on has to install their CRDs", waits(unknown.stream()));
     }
 
     /** Whether something is installed before the add-on that could define kinds, as charts and operators do. */

@@ -31,7 +31,7 @@ final class KubeProxyHealthy extends ApiCheck {
                             Sign.DIFFERS,
                             "",
                             "the cluster runs kube-proxy, but the definition has none",
-                            "plan the cluster: the plan deletes a kube-proxy that has come back, or says how to switch a cluster that has always had one"));
+                            "plan the cluster: if kube-proxy was reinstalled, the plan deletes it, and otherwise the plan explains how to migrate away from kube-proxy"));
             return;
         }
         if (config.isEmpty() || daemonSet.isEmpty()) {

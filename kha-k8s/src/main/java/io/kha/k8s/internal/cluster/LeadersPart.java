@@ -125,7 +125,7 @@ final class LeadersPart extends ApiPart implements AsksFurther {
                                 + leadership.renewed().truncatedTo(ChronoUnit.SECONDS));
             } else if (possible.size() > 1) {
                 status.unknown("the " + name + "'s leader is " + leader
-                        + ", which have the same host name; their metrics do not tell");
+                        + ", which have the same host name. Their metrics do not show which one leads");
             } else {
                 status.leads(name, leader, leadership.since().orElse(null)).leaderChanged(name, leadership.changes());
             }

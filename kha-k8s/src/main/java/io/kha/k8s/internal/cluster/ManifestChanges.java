@@ -80,7 +80,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
                 parts.add(0, "changes " + changed);
             }
             if (foreign) {
-                parts.add(0, "was not kha's and is taken over");
+                parts.add(0, "was not managed by kha and is taken over");
             }
             if (foreign && there.has("metadata", "annotations", "meta.helm.sh/release-name")) {
                 parts.add(
@@ -99,7 +99,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
         var there = there(desired);
         return !there.has()
                 ? "is absent"
-                : desired.is(there) ? "is not noted as started" : "was made from another manifest";
+                : desired.is(there) ? "is not recorded as started" : "was made from another manifest";
     }
 
     static String words(List<String> reasons) {
@@ -119,7 +119,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
         }
         return Records.ifKnown(() -> changes.apply(now).shrinking())
                 .filter(objects -> !objects.isEmpty())
-                .map(objects -> Problem.warning(where, words(objects), "check that the manifests are whole"));
+                .map(objects -> Problem.warning(where, words(objects), "check that the manifests are complete"));
     }
 
     /** The objects that lose more than metadata, each with those fields. A Secret's keys are a loss, and are not shown. */

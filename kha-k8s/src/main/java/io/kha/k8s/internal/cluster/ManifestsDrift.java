@@ -37,7 +37,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
         super(
                 StepId.MANIFESTS_OBJECTS,
                 addon.name(),
-                "the objects of " + addon.name() + " have no changes by hand",
+                "the objects of " + addon.name() + " have no manual changes",
                 Records.ALL);
         this.addon = addon;
         this.cache = cache;

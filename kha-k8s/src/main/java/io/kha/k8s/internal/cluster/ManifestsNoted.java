@@ -24,13 +24,13 @@ import java.util.stream.Stream;
  * a copy of each that is there already.
  */
 final class ManifestsNoted extends ApiStep implements Reviewer {
-    static final String NOTE = "note which objects the add-ons have";
+    static final String NOTE = "record which objects the add-ons have";
     private final AddonObjects.Cache cache;
     private final List<Manifest> others;
 
     /** @param others the steps of the manifests that are no add-ons */
     ManifestsNoted(AddonObjects.Cache cache, List<Manifest> others) {
-        super(StepId.ADDONS_NOTED, "the objects of manifests are noted");
+        super(StepId.ADDONS_NOTED, "the objects of manifests are recorded");
         this.cache = cache;
         this.others = others;
     }
@@ -70,7 +70,7 @@ final class ManifestsNoted extends ApiStep implements Reviewer {
         if (!all.equals(noted)) {
             ops.add(Records.write(NOTE, Installed.RECORD, Installed.lines(all.values()), true, cluster));
         }
-        reasons.add(0, "the add-ons have objects that kha has not noted");
+        reasons.add(0, "the add-ons have objects that kha has not recorded");
         return Decision.of(String.join("; ", reasons), ops);
     }
 

@@ -171,7 +171,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 return Decision.refused(
                         "addons.purge",
                         each + " of the add-on " + each.addon()
-                                + " has objects of the definition, which would be deleted with it",
+                                + " holds objects that are still in the definition, and they would be deleted with it",
                         "add it to the manifests of an add-on that stays, or remove " + each.addon() + " from purge");
             }
             var release = releaseIn(each, seen);
@@ -199,11 +199,11 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                 .toList();
         return Decision.of(
                 (addons.isEmpty()
-                                ? "kha has noted objects that are no longer its own"
+                                ? "kha's record lists objects that it no longer manages"
                                 : "the definition has dropped objects of " + String.join(", ", addons))
                         + (removal.returned().isEmpty()
                                 ? ""
-                                : "; these stay, because they were there before kha or are Helm's: "
+                                : "; these stay, because they existed before kha managed them or belong to Helm: "
                                         + removal.returned().keySet().stream()
                                                 .map(Installed::toString)
                                                 .collect(Collectors.joining(", "))),
@@ -272,8 +272,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                     if (ManagedFields.dropped(Doc.NOTHING, there).stream()
                             .anyMatch(field -> !field.equals(ManagedFields.DIGEST)
                                     && !ManagedFields.at(copy, field).equals(ManagedFields.at(there, field)))) {
-                        var what = "what the add-on " + each.addon()
-                                + " has set goes back to what it was before kha took the object over";
+                        var what = "the fields that the add-on " + each.addon()
+                                + " has set are reverted to their values from before kha took the object over";
                         losses.add(each.object().loss(Loss.OBJECT_DATA, id(), what));
                         losses.addAll(ObjectUpdate.scaledAway(copy, there, seen, id()));
                     }

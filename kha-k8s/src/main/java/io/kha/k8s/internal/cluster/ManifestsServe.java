@@ -97,7 +97,7 @@ final class ManifestsServe extends ApiCheck {
             var remedy = namespace.isEmpty()
                     ? "kubectl describe " + item.kind() + " " + item.object().name()
                     : "look for the cause with: kubectl -n " + namespace + " get pods,events";
-            var what = ManifestsReady.lack(item, api, fleet).map(lack -> addon + " does not serve: " + lack);
+            var what = ManifestsReady.lack(item, api, fleet).map(lack -> addon + " is not ready: " + lack);
             if (what.isPresent() && ManifestsReady.isExcused(item, items, api, fleet)) {
                 findings.warning("", what.get() + RepairWaits.EXCUSE, remedy);
             } else if (what.isPresent() && awaited) {

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destructive {
     private static final String RECORD = "pod-security";
-    private static final String NOTE = "note which namespaces have the standard of an add-on";
+    private static final String NOTE = "record which namespaces have an add-on's pod security standard";
     private static final String LABEL = "pod-security.kubernetes.io/enforce";
     /** The standard that kha has set, by which it tells a change by hand. */
     private static final String SET = "io.kha/pod-security";
@@ -88,7 +88,7 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
                     && words.stream().skip(2).anyMatch(cluster.addons().kept()::contains)) {
                 lines.add(line);
             } else if (!wanted.containsKey(name)) {
-                reasons.add("no add-on gives the namespace " + name + " a standard any more");
+                reasons.add("no add-on gives the namespace " + name + " a pod security standard any more");
                 ops.addAll(givenBack(name, words.get(1), live(name, seen)));
             }
         }
@@ -110,7 +110,7 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
             ops.add(Records.write(NOTE, RECORD, lines, true, cluster));
         }
         return Decision.of(
-                reasons.isEmpty() ? "other add-ons ask for them" : String.join("; ", reasons),
+                reasons.isEmpty() ? "different add-ons now set these pod security standards" : String.join("; ", reasons),
                 Lists.concat(ops, labelling));
     }
 
@@ -131,14 +131,14 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
         var ops = new ArrayList<Op>();
         var metadata = there.at("metadata");
         if (metadata.has("annotations", SET)) {
-            ops.add(applied("take kha's standard from the namespace " + name, name, "\"uid\":" + metadata.at("uid")));
+            ops.add(applied("remove kha's pod security standard from the namespace " + name, name, "\"uid\":" + metadata.at("uid")));
         }
         if (there.has()
                 && !earlier.equals(NONE)
                 && metadata.text("labels", LABEL).equals(metadata.text("annotations", SET))) {
             var patch = Doc.of(Map.of("metadata", Map.of("labels", Map.of(LABEL, earlier))));
             ops.add(ObjectOps.merge(
-                    "give the namespace " + name + " its earlier standard", path(name), Content.of(patch.toString())));
+                    "give the namespace " + name + " its earlier pod security standard", path(name), Content.of(patch.toString())));
         }
         return ops;
     }
@@ -177,7 +177,7 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
                         Fleet.API.name(),
                         "Namespace/" + name,
                         id(),
-                        "the standard " + label + ", which was set by hand, is overwritten"));
+                        "the pod security standard " + label + ", which was set by hand, is overwritten"));
             }
         });
         return losses;

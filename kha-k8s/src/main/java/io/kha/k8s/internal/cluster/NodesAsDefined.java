@@ -37,7 +37,7 @@ final class NodesAsDefined extends ApiCheck {
                                 + host.address(),
                         master
                                 ? "if the master has both addresses, start its kubelet with --node-ip=" + host.address()
-                                        + "; a master cannot move to another address, so otherwise give it the former one again, or replace it"
+                                        + "; otherwise give the master its former address again, or replace it (a master cannot move to another address)"
                                 : "apply the cluster; if the plan has no changes, start the kubelet with --node-ip="
                                         + host.address());
             }
@@ -51,7 +51,7 @@ final class NodesAsDefined extends ApiCheck {
                                 + NodeRoles.masterLabel(cluster.kubernetes())
                                 + (isTainted(node) || cluster.mastersRunPods()
                                         ? ""
-                                        : " and the taint, so it takes ordinary pods"),
+                                        : " and the taint, so it accepts ordinary pods"),
                         "apply the cluster, which gives the node its role again");
             } else if (master) {
                 taint(node, cluster, findings);
@@ -66,7 +66,7 @@ final class NodesAsDefined extends ApiCheck {
                 .isEmpty())) {
             findings.warning(
                     "",
-                    "an apply that drains nodes has not ended, so evicted pods may be missing",
+                    "an apply that drains nodes has not finished, so evicted pods may be missing",
                     "if it has stopped, plan again: the plan's diff names the nodes and gates that remain, and the workloads that are less ready than before");
         }
     }
@@ -79,7 +79,7 @@ final class NodesAsDefined extends ApiCheck {
                 && !node.text("metadata", "annotations", RUNS_PODS).equals("true")) {
             findings.warning(
                     node.name(),
-                    "the master's node has no taint, so it takes ordinary pods",
+                    "the master's node has no taint, so it accepts ordinary pods",
                     "kubectl taint node " + node.name() + " "
                             + NodeRoles.masterTaint(cluster.kubernetes())
                             + ":NoSchedule; or if it is meant to, set mastersRunPods in the definition, or for this master alone: kubectl annotate node "

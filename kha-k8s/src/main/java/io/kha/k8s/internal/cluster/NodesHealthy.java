@@ -20,8 +20,8 @@ final class NodesHealthy extends ApiCheck {
     private static final Map<String, String> PRESSURE = Map.of(
             "DiskPressure",
                     "make room on the disks of the kubelet and the container runtime (`df -h` and `df -i` on the host)",
-            "MemoryPressure", "give the host more memory, or its pods limits for it",
-            "PIDPressure", "end what starts so many processes on the host, or set podPidsLimit for the kubelet");
+            "MemoryPressure", "give the host more memory, or set memory limits for its pods",
+            "PIDPressure", "stop whatever starts so many processes on the host, or set podPidsLimit for the kubelet");
 
     /** Those that a node has. */
     static List<String> pressure(Doc node) {
@@ -71,8 +71,8 @@ final class NodesHealthy extends ApiCheck {
             for (var condition : pressure(node)) {
                 findings.error(
                         host.name(),
-                        "the node has " + condition + ", so it evicts pods and takes no new ones",
-                        PRESSURE.get(condition) + "; the kubelet ends the condition some minutes later");
+                        "the node has " + condition + ", so it evicts pods and accepts no new ones",
+                        PRESSURE.get(condition) + ", then wait a few minutes for the kubelet to clear the condition");
             }
             var version = node.text("status", "nodeInfo", "kubeletVersion");
             if (!KubeletSkew.isAsDefined(version, host, cluster)) {
@@ -85,10 +85,10 @@ final class NodesHealthy extends ApiCheck {
             if (node.text("spec", "unschedulable").equals("true")) {
                 findings.warning(
                         host.name(),
-                        "the node takes no new pods",
+                        "the node is cordoned, so it accepts no new pods",
                         repair(node).isEmpty()
                                 ? "kubectl uncordon " + host.name()
-                                : "apply the cluster, which ends the host's repair");
+                                : "apply the cluster, which returns the repaired host to service");
             }
         }
         DaemonSets.stalled(api, findings);
@@ -108,7 +108,7 @@ final class NodesHealthy extends ApiCheck {
                         Sign.DIFFERS,
                         "",
                         host + " is leaving, but is still a node or has come back",
-                        "apply a plan, which takes it out and resets it");
+                        "apply a plan, which removes the node and resets the host");
             }
         }
         if (!others.isEmpty()) {

@@ -34,9 +34,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
 
     /** How a host becomes a node that is none: a kubelet says once, when it starts, that it is there. */
     static final String JOIN =
-            "apply the cluster: the host joins. If the host had joined before, run `systemctl restart kubelet` there. If it had joined a"
-                    + " cluster that no longer exists, run `kubeadm reset -f --skip-phases=remove-etcd-member` there, and apply;"
-                    + " a reset without this option can delete the data of an etcd member";
+            "apply the cluster to join the host. If the host had joined before, run `systemctl restart kubelet` there. If it had joined a cluster that no longer exists, run `kubeadm reset -f --skip-phases=remove-etcd-member` there, and apply. A reset without this option can delete the data of an etcd member";
 
     /** Before 1.15 a reset has no such option, and spares an etcd that kubeadm did not make. */
     static String join(Cluster cluster) {

@@ -117,13 +117,13 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
             return ops;
         }
         if (isReplaced()) {
-            return List.of(ObjectOps.deleteWithDependents("delete the ended " + desired.name(), desired.path()));
+            return List.of(ObjectOps.deleteWithDependents("delete the finished " + desired.name(), desired.path()));
         }
         strategy().forEach(ops::add);
         // A plan that could not see the object names no loss. It lacks this request too, so its apply stops here.
         if (!losses("").isEmpty() && ApiRelease.of(fleet.cluster()).hasServerSideApply()) {
             var body = ManifestChanges.body(desired, fleet);
-            ops.add(ObjectOps.tried("check that the API takes " + desired.name(), desired.path(), body));
+            ops.add(ObjectOps.tried("check that the API accepts " + desired.name(), desired.path(), body));
         }
         var dropped = dropped();
         var copy = copy();
@@ -139,7 +139,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
                 && !dropped.isEmpty()
                 && there.annotation(LAST_APPLIED).length() > 2) {
             var patch = Content.of("{\"metadata\":{\"annotations\":{\"" + LAST_APPLIED + "\":\"{}\"}}}");
-            ops.add(ObjectOps.merge("empty kubectl's copy of " + desired.name(), desired.path(), patch));
+            ops.add(ObjectOps.merge("clear kubectl's last-applied-configuration of " + desired.name(), desired.path(), patch));
         }
         // Earlier versions of kha sent stringData, whose keys no apply removes.
         var keys = JSON.createObjectNode();
@@ -165,7 +165,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
                         && wanted().text("spec", key, "type").matches("Recreate|OnDelete"))
                 .map(key -> ObjectOps.mergeAs(
                         ManagedFields.PREPARING,
-                        "end the rolling updates of " + desired.name(),
+                        "remove the rollingUpdate settings of " + desired.name(),
                         desired.path(),
                         Content.of("{\"spec\":{\"" + key + "\":{\"rollingUpdate\":null,\"type\":"
                                 + wanted().at("spec", key, "type") + "}}}")));
@@ -178,7 +178,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
             return List.of(desired.object().loss(Loss.OBJECT_DATA, step, what));
         }
         if (isReplaced()) {
-            var what = "the Job was not kha's; it has ended, and is deleted and made anew";
+            var what = "the finished Job was not created by kha, and is deleted and recreated";
             return ObjectOps.isMarked(there)
                     ? List.of()
                     : List.of(desired.object().loss(Loss.OBJECT, step, what));

@@ -41,7 +41,7 @@ final class PortsLeftFree extends ApiCheck {
                 } else {
                     findings.error(
                             node.name(),
-                            name + " has " + port + " as a hostPort, and gets its connections",
+                            name + " has " + port + " as a hostPort, and intercepts the connections to that port",
                             ServedPorts.REMEDY + "; if the pod stays because its node has lost the API, run"
                                     + " `iptables -t nat -F CNI-HOSTPORT-DNAT && systemctl restart kubelet` there,"
                                     + " and delete the node's other pods with a hostPort");

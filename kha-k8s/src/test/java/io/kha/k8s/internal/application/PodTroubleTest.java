@@ -54,10 +54,10 @@ class PodTroubleTest {
     void aCrashHasTheLastLines() throws IOException {
         assertEquals(
                 """
-                pod web-1 on w1: the container web ended with exit status 3
+                pod web-1 on w1: the container web failed with exit status 3
                     starting
                     no such database: shop
-                  what to do: correct what the container's last lines name""",
+                  what to do: fix the error in the container's last log lines""",
                 said(
                         container("restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}},"
                                 + " lastState: {terminated: {exitCode: 3, reason: Error}}"),
@@ -86,7 +86,7 @@ class PodTroubleTest {
     void aPodWithoutANode() throws IOException {
         var full = "0/4 nodes are available: 1 Insufficient cpu, 3 node(s) had untolerated taint.";
         assertEquals(
-                "pod web-1 on w1: no node takes the pod\n    " + full
+                "pod web-1 on w1: the pod cannot be scheduled\n    " + full
                         + "\n  what to do: ask for less in resources.requests, run fewer pods, or add a worker",
                 said(
                         "{conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: '" + full

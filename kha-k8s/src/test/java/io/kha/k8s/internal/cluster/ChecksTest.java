@@ -149,7 +149,7 @@ class ChecksTest {
                         "ERROR nodes/healthy m1: not Ready: Kubelet stopped posting node status.: read the"
                                 + " kubelet's log on the host: journalctl -u kubelet",
                         "ERROR nodes/healthy m2: the node has Kubernetes 1.36.1, not 1.36.2: " + NodesReady.KEEP,
-                        "WARNING nodes/healthy m3: the node takes no new pods: kubectl uncordon m3",
+                        "WARNING nodes/healthy m3: the node is cordoned, so it accepts no new pods: kubectl uncordon m3",
                         "ERROR nodes/healthy w1: the host is not a node of the cluster: " + NodesReady.JOIN,
                         "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
                                 + " add them to the definition,"
@@ -424,7 +424,7 @@ class ChecksTest {
         assertEquals(
                 List.of(
                         "ERROR network/families m1: the pod one has only the address 10.244.0.2, but the cluster has IPv4 and IPv6:"
-                                + " turn on both families in the pods' network, then run `kubectl -n kube-system delete pod one`"),
+                                + " turn on both IP families in the pod network, then run `kubectl -n kube-system delete pod one`"),
                 found(
                         new BothFamilies(),
                         new Given(cluster)
@@ -480,8 +480,7 @@ class ChecksTest {
         assertEquals(
                 List.of("ERROR network/pods m1: pods on this node cannot be reached from m2: error trying to reach"
                         + " service: dial tcp"
-                        + " 10.244.0.2:8080: i/o timeout: open what the pods' network needs between the"
-                        + " nodes (flannel's vxlan: UDP port 8472), and check that net.ipv4.ip_forward"
+                        + " 10.244.0.2:8080: i/o timeout: open the ports that the pod network needs between the nodes (flannel's vxlan: UDP port 8472), and check that net.ipv4.ip_forward"
                         + " is 1 there; if the port is open, a NIC such as VMware's vmxnet3 may corrupt VXLAN checksums:"
                         + " try `ethtool -K flannel.1 tx-checksum-ip-generic off` on all nodes"),
                 found(new PodsReached(), given.answered(url, 503, dial)));

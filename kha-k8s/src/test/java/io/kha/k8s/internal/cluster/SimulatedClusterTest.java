@@ -113,7 +113,7 @@ class SimulatedClusterTest {
                             "wait until the API knows the new kinds",
                             "apply IPPool other",
                             "apply Job kube-system/certificates",
-                            "note the runs of the Job kube-system/certificates",
+                            "record the runs of the Job kube-system/certificates",
                             "apply DaemonSet kube-system/calico-node"),
                     step.ops().stream().map(op -> op.what()).toList());
             assertTrue(step.reason().startsWith("the given manifest (sha256 "), step::reason);
