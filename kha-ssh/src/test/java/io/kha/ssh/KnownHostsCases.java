@@ -17,14 +17,14 @@ final class KnownHostsCases {
 
     /** Where kha refuses what OpenSSH accepts, and why. */
     enum Stricter {
-        MALFORMED("a line that is not understood is an error: it may be one that revokes"),
-        REVOKED("a key that is revoked for the bare address is revoked at every port"),
+        MALFORMED("A malformed known_hosts line is an error, because it might have revoked a key."),
+        REVOKED("A key that is revoked for an address without a port is revoked on every port."),
         FLAWED(
-                "where an authority is known for a host, a certificate that has a flaw is refused, even if the key in it is listed"),
-        PORT("authorities that are listed with the port rule out those listed without it"),
-        NO_NAME("a certificate that names no host is for none"),
-        RSA("host certificates of RSA keys are not asked for; the plain key has to be listed"),
-        TYPE("a key's type is written as in the key (ssh-rsa, not rsa-sha2-512)");
+                "If a CA is known for a host, an invalid host certificate is rejected, even if its key is in known_hosts."),
+        PORT("If a CA is listed for a host and port, CAs listed for that host without a port are ignored."),
+        NO_NAME("A host certificate without principals is not valid for any host."),
+        RSA("kha does not request RSA host certificates, so the plain RSA key must be in known_hosts."),
+        TYPE("A known_hosts line must name the key type (ssh-rsa), not a signature algorithm (rsa-sha2-512).");
 
         final String why;
 
