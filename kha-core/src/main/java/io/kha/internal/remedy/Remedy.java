@@ -43,6 +43,7 @@ public enum Remedy {
     BACKUP_FROM_ANY("kha.backup", "`kha backup --survivor`"),
     BACKUP_KEY("Backup.at(file).encrypted(passphrase)", "--encryption-key FILE"),
     SNAPSHOTS("kha.snapshots(cluster)", "`kha snapshots`"),
+    COPY_SNAPSHOT("kha.copy(cluster, snapshot, backup)", "`kha backup FILE --snapshot HOST:NAME`"),
     RESTORE("kha.restore(cluster, backup)", "`kha restore FILE`"),
     RESTORE_WITHOUT("restore(cluster, backup, %s)", "--absent %s"),
     RESTORE_UNREAD(

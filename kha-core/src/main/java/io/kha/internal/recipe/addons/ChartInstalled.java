@@ -115,13 +115,13 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
     private Optional<Decision> stop(List<Loss> unnamed) {
         var names = new LinkedHashMap<String, String>();
         unnamed.stream().distinct().forEach(it -> names.merge(it.what(), it.name(), (a, b) -> a + ", " + b));
-        var what = "Helm has not run for the chart " + chart.name()
-                + ", because the add-ons would lose what the plan did not name: "
-                + names.entrySet().stream()
+        var what = "kha did not run Helm for the chart " + chart.name()
+                            + ", because it would delete objects or data that the plan did not list: "
+                            + names.entrySet().stream()
                         .map(it -> it.getValue() + " (" + it.getKey() + ")")
                         .collect(Collectors.joining("; "));
         var remedy =
-                "check that the charts and their values are whole; if they are, plan again: the new plan lists this among what it destroys";
+                "check that the charts and their values are complete. If they are, plan again, and the new plan lists these deletions for approval";
         return unnamed.isEmpty() ? Optional.empty() : Optional.of(Decision.refused("addons", what, remedy));
     }
 
@@ -160,9 +160,11 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
         if (!foreign.is("deployed") && !foreign.is("failed")) {
             return Decision.refused(
                     "addons",
-                    release + " has the status " + foreign.status() + ", from a Helm that is not kha's",
-                    "wait until that Helm has ended; if it was killed, run `kubectl -n " + chart.namespace()
-                            + " delete secret sh.helm.release.v1." + chart.name() + ".v" + foreign.number() + "`");
+                    release + " has the status " + foreign.status()
+                            + ", left by a Helm command that kha did not start",
+                    "wait until that Helm command has finished; if it was killed, run `kubectl -n "
+                            + chart.namespace() + " delete secret sh.helm.release.v1." + chart.name() + ".v"
+                            + foreign.number() + "`");
         }
         var changes = String.join("; ", ChartState.changes(foreign, chart, fleet));
         return change("the release is taken over: " + changes, List.of(foreign), seen, fleet);

@@ -42,7 +42,7 @@ final class ChartKinds {
         LiveObjects.together(own, CrdChange::changesVersions);
         return own.stream()
                 .filter(CrdChange::changesVersions)
-                .map(it -> "the CRD " + it.name() + " is not the chart's")
+                .map(it -> "the CRD " + it.name() + " differs from the chart's version")
                 .toList();
     }
 

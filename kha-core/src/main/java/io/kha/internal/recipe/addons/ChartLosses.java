@@ -85,7 +85,7 @@ final class ChartLosses {
                         .toList();
                 going.keySet().removeAll(ObjectName.among(going.keySet(), moving, now));
             }
-            var what = "deleted, because the chart " + chart.name() + " no longer gives it";
+            var what = "deleted, because the chart " + chart.name() + " no longer contains it";
             // A Job cannot be changed, so charts give it another name in each revision. One that has ended is no loss.
             going.values().stream()
                     .filter(live -> !new Doc(live).isEndedJob())
@@ -130,7 +130,7 @@ final class ChartLosses {
                                                     earlier.getOrDefault(it.getKey(), List.of()), now.seen(Fleet.API))))
                     .forEach(it -> fields.put(it.getKey(), it.getValue()));
         });
-        var unless = given.isPresent() ? "" : "the chart now gives the same";
+        var unless = given.isPresent() ? "" : "the chart now sets the same value";
         return fields.entrySet().stream()
                 .filter(it -> !it.getValue().isEmpty())
                 .map(it -> ObjectChanges.loss(it.getKey(), it.getValue(), step, unless))

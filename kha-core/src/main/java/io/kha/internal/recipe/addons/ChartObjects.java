@@ -35,7 +35,7 @@ import java.util.Optional;
  * none is drawn anew.
  */
 final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Destructive {
-    private static final String SURPLUS = "has keys that the chart no longer gives";
+    private static final String SURPLUS = "has keys that the chart no longer contains";
 
     private final Chart chart;
 
@@ -112,7 +112,7 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
             });
         });
         return due || ops.isEmpty()
-                ? Decision.of("only if Helm leaves them different from the chart's", ops)
+                ? Decision.of("only if the objects still differ from the chart after Helm has run", ops)
                 : Decision.change(Shown.plain(String.join("; ", lines(chart, fleet))), ops);
     }
 
@@ -125,7 +125,7 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
         var what = "give " + object + " the chart's values";
         var makes = new HashMap<Read<?>, Object>(Map.of(new Read.Api(changes.path()), Op.Unsettled.UNSETTLED));
         ChartReady.workloadLists().forEach(list -> makes.put(list, Op.Unsettled.UNSETTLED));
-        var cell = new Cells.Cell<>(what, "as Helm has recorded it", making -> Secret.of(body));
+        var cell = new Cells.Cell<>(what, "as recorded in the Helm release", making -> Secret.of(body));
         var content = fleet.cells().content(cell, Content::of);
         return new Op.Api(what, "PATCH", changes.path() + "?fieldManager=helm", changes.contentType(), content, makes);
     }

@@ -45,7 +45,7 @@ public final class ChartPorts {
                                 problem.where(),
                                 problem.what(),
                                 problem.remedy()
-                                        + " by the chart's values, and apply at once: Helm has installed them"))
+                            + " in the chart's values, and apply at once, because Helm has already installed these pods"))
                 : Optional.empty();
     }
 

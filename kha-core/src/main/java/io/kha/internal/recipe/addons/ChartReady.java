@@ -42,7 +42,7 @@ final class ChartReady extends NamedStep {
     private final boolean restoring;
 
     ChartReady(Chart chart, boolean restoring) {
-        super(StepId.CHART_READY, chart.name(), "the chart " + chart.name() + " serves");
+        super(StepId.CHART_READY, chart.name(), "the chart " + chart.name() + " is ready");
         this.chart = chart;
         this.restoring = restoring;
     }

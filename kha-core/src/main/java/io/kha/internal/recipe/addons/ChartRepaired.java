@@ -93,7 +93,7 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
         ops.add(new Op.MakeDirectory(Helm.FOLDER, "0700", NeededOps.ROOT));
         ops.add(Helm.documents(
                 Helm.FOLDER + "/missing.yaml",
-                "as Helm has recorded them",
+                "as recorded in the Helm release",
                 documents,
                 text -> Content.of(Secret.of(text)),
                 fleet));

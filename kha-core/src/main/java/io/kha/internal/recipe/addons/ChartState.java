@@ -110,7 +110,7 @@ final class ChartState {
                     + last.get().status());
         }
         if (last.get().isUnfinished()) {
-            reasons.add("the installation has not ended");
+            reasons.add("the installation has not finished");
         }
         deployed(revisions)
                 .ifPresent(deployed -> reasons.addAll(FleetCache.get(
@@ -141,7 +141,7 @@ final class ChartState {
         var noted = deployed.description().split(SECRET, 2);
         boolean ours = noted.length == 2 && noted[0].startsWith(MADE);
         if (!ours) {
-            reasons.add("kha has not made revision " + deployed.number() + " (" + deployed.chart() + ")");
+            reasons.add("revision " + deployed.number() + " (" + deployed.chart() + ") was not installed by kha");
         } else if (!noted[0].equals(MADE + origin(chart, fleet))) {
             reasons.add("the chart changes from " + deployed.chart() + " (" + noted[0].substring(MADE.length())
                     + ") to "

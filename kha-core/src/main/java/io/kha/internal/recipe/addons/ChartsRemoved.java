@@ -182,7 +182,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
             }
             deleted.putAll(going);
             var reason = "because the release " + last.name() + " is uninstalled, unless it moves to another chart";
-            var unmarked = reason + "; it has lost Helm's annotations, so a Helm after 4.2 may leave it";
+            var unmarked = reason + ". It has lost Helm's annotations, so a Helm after 4.2 may leave it";
             going.forEach(
                     (object, live) -> reasons.put(object, Helm.release(live).equals("/") ? unmarked : reason));
         }

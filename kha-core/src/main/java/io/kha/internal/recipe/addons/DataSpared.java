@@ -75,7 +75,7 @@ final class DataSpared extends NamedStep implements MaintenanceStep {
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElse(Decision.of(
-                        "Helm would delete them",
+                        "Helm would otherwise delete the objects that hold data",
                         ops.stream().flatMap(Optional::stream).toList()));
     }
 

@@ -28,7 +28,7 @@ final class DroppedValues {
                 .map(Shown::plain)
                 .toList();
         var what = (emptied
-                        ? "the file of values has none, so the release loses "
+                        ? "the values file is empty, so the release loses "
                         : "the definition drops the secret value of ")
                 + Lists.few(lost)
                 + (emptied ? "; the chart's defaults apply instead" : "; it becomes empty, or the chart's default");

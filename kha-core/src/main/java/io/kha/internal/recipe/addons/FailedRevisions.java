@@ -35,7 +35,7 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
             List.of("mountPath", "devicePath", "containerPort", "port", "ip", "topologyKey", "name");
 
     FailedRevisions() {
-        super(StepId.CHARTS_FAILED, "Helm knows what failed revisions have left", List.of());
+        super(StepId.CHARTS_FAILED, "Helm tracks the objects that failed revisions left behind", List.of());
     }
 
     @Override
@@ -45,7 +45,7 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
                 .filter(last -> !last.isKept(fleet) && !last.isBase())
                 .flatMap(last -> objects(revisions, fleet).map(manifest -> last.asBase(manifest, fleet))));
         return Decision.of(
-                "or Helm would not remove it when the chart no longer gives it",
+                "otherwise Helm would not delete an object that the chart no longer contains",
                 ops.stream().flatMap(Optional::stream).toList());
     }
 

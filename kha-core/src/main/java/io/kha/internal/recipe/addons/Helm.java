@@ -104,7 +104,7 @@ final class Helm {
                 verb,
                 List.of(
                         switch (verb) {
-                            case "keep" -> "the release's CRDs, namespaces and claims, and objects of other add-ons";
+                            case "keep" -> "the release's CRDs, namespaces and PVCs, and objects of other add-ons";
                             case "give" -> "the objects that move into a chart";
                             default -> "the hooks of a revision that did not end";
                         }));

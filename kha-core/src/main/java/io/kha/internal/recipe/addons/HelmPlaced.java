@@ -55,7 +55,7 @@ final class HelmPlaced extends NamedStep implements MaintenanceStep {
             ops.add(NeededOps.command(List.of("rm", "-rf", Helm.FOLDER), Duration.ofMinutes(1), makes));
         }
         var reason =
-                ops.isEmpty() ? "the program is missing or differs" : "the Helm of an interrupted apply still runs";
+                ops.isEmpty() ? "the Helm binary is missing or differs" : "Helm is still running from an interrupted apply";
         if (given) {
             var helm = Machine.files(seen, fleet.inventory()).programs().get(Charts.HELM);
             ops.addAll(NeededOps.file(seen, Helm.PROGRAM, "0755", Objects.requireNonNull(helm)));

@@ -82,7 +82,7 @@ final class NetworkChanges {
                 .map("the values no longer have the pool "::concat);
         return Optional.of(Shown.plain(Stream.concat(changes, gone).collect(Collectors.joining("; "))))
                 .filter(words -> !words.isEmpty())
-                .map(words -> words + ", so the pods that run can lose their network until they are made anew");
+                .map(words -> words + ", so running pods can lose their network until they are recreated");
     }
 
     private static Optional<String> services(JsonNode before, JsonNode after, Cluster cluster) {
@@ -90,7 +90,7 @@ final class NetworkChanges {
                         && NetworkValues.replacesKubeProxy(before)
                         && !NetworkValues.replacesKubeProxy(after)
                 ? Optional.of(
-                        "the values no longer replace kube-proxy, and the cluster has none, so no Service answers")
+                        "the values turn off the kube-proxy replacement, and the cluster has no kube-proxy, so Services stop working")
                 : Optional.empty();
     }
 }

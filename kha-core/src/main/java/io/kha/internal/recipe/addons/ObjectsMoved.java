@@ -63,20 +63,20 @@ final class ObjectsMoved extends FixedReadsStep implements MaintenanceStep {
                 Helm.objects("keep", moves.stream().filter(Move::kept).map(Move::object), found));
         due.forEach(chart -> ops.addAll(Helm.given(
                 chart, moves.stream().filter(move -> move.to().equals(chart)).map(Move::object))));
-        return Decision.change("charts give objects that other add-ons had", ops);
+        return Decision.change("charts now contain objects that belonged to other add-ons", ops);
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         if (inRestore) {
-            return most("the backup may have a chart's objects in another add-on", Charts.of(fleet.cluster()));
+            return most("in the backup, a chart's objects may belong to another add-on", Charts.of(fleet.cluster()));
         }
         return ChartsRemoved.asNow(
                 fleet,
                 now -> Move.rendering(now).isEmpty()
                         ? Decision.satisfied()
                         : most(
-                                "an object that one of the charts gives stays although the plan lists it, unless it cannot be changed into the chart's",
+                                "an object that moves into a chart is kept although the plan lists its deletion, unless it cannot be updated in place",
                                 ChartState.due(now)));
     }
 

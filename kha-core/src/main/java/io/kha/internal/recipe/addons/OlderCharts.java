@@ -27,8 +27,8 @@ public final class OlderCharts {
             if (isOlder(wanted, installed)) {
                 warnings.add(Problem.warning(
                         "add-on " + chart.name(),
-                        "the chart goes back from " + Shown.plain(installed) + " to " + Shown.plain(wanted)
-                                + "; the older version may not read the data that the newer one has written",
+                        "the chart is downgraded from " + Shown.plain(installed) + " to " + Shown.plain(wanted)
+                            + ". The older version may not read the data that the newer one has written",
                         "check that the definition and the chart are the current ones"));
             }
         }

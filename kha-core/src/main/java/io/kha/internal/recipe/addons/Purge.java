@@ -145,16 +145,16 @@ public final class Purge {
                 ? Decision.satisfied()
                 : Decision.refused(
                         "addons.purge",
-                        "a CRD would be deleted with all objects of its kind, but " + String.join("; ", lines),
-                        "take its add-on out of purge; or first apply a definition in which nothing else uses the kind");
+                        "a CRD would be deleted with all its custom resources, but " + String.join("; ", lines),
+                        "remove the CRD's add-on from purge; or first apply a definition in which nothing else uses the CRD");
     }
 
     /** The objects of the definition's manifests as these have them, by their owners. Manifests have their namespace as an object too. */
     static Map<String, Map<ObjectName, JsonNode>> documents(Fleet fleet) {
         var cluster = fleet.cluster();
         var all = new TreeMap<>(Map.of(
-                "the pods' network", indexed(cluster.network().manifest().orElse(""), "default", fleet),
-                "the cloud's controller", indexed(ClusterApi.cloudManifest(cluster), "default", fleet)));
+                "the pod network", indexed(cluster.network().manifest().orElse(""), "default", fleet),
+                "the cloud controller manager", indexed(ClusterApi.cloudManifest(cluster), "default", fleet)));
         AllAddons.manifests(cluster).forEach(it -> all.put(it.name(), indexed(it.text(), it.namespace(), fleet)));
         return all;
     }

@@ -67,7 +67,7 @@ record Rendering(
         }
     }
 
-    static final String LEFT = "the rendering of a chart is no longer needed, and may have Secrets";
+    static final String LEFT = "a chart's rendered manifests are no longer needed, and may contain Secrets";
 
     private static final String HOOK = "/metadata/annotations/helm.sh~1hook";
     private static final String KINDS = "\n# kha: kinds\n";

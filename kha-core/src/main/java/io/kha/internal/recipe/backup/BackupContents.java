@@ -157,16 +157,15 @@ public record BackupContents(
                     cluster.masters(),
                     ErrorCode.NOT_BUILT,
                     "no backup was made, because no master of " + cluster.name()
-                            + " that answers has the keys and an apiserver's settings: check the masters, or apply a plan first."
-                            + " If the cluster was never built to its end, or its reset was interrupted, restore a backup or finish with "
+                            + " that answers has the cluster's keys and kube-apiserver settings. Check the masters, or apply a plan first. If the cluster was never built completely, or its reset was interrupted, restore a backup or finish with "
                             + Remedy.RESET.in(fleet));
         }
         var first = masters.get(0);
         if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {
             throw ErrorCode.INVALID_DEFINITION.exception("no backup was made, because " + first.host()
                     + (cluster.binaries().isPresent()
-                            ? " was made by kubeadm, but the definition has binaries"
-                            : " was made from binaries, but the definition has none")
+                            ? " was set up with kubeadm, but the definition sets `binaries`"
+                            : " was set up without kubeadm, but the definition does not set `binaries`")
                     + ": use the cluster's current definition");
         }
         return masters.stream()
@@ -176,8 +175,8 @@ public record BackupContents(
                 .orElseThrow(
                         () -> ErrorCode.BACKUP_PROBLEM.exception(
                                 "no backup was made, because a restore would need "
-                                        + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
-                                        + " does not have as a regular file, and no other master that answers has all keys: put the file there, and make the backup again"));
+                            + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
+                            + " does not have as a regular file. No other reachable master has all keys. Put the file there, and make the backup again"));
     }
 
     private static List<String> lacking(Seen master, Cluster cluster) {

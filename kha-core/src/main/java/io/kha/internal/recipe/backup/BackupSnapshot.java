@@ -68,7 +68,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
 
     @Override
     public String title() {
-        return "a snapshot is on the host while kha reads it";
+        return "an etcd snapshot is ready on the host for kha to download";
     }
 
     /** The reads for {@link #source} and {@link BackupContents#source}. */
@@ -102,8 +102,8 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                         ErrorCode.ETCD_QUORUM,
                         knownCause
                                 .get()
-                                .orElseGet(() -> "no member of etcd is healthy, so a backup could be out of date: "
-                                        + SurvivingMembers.repair(fleet)
+                                .orElseGet(() -> "no etcd member is healthy, so a backup could be out of date: "
+                            + SurvivingMembers.repair(fleet)
                                                 .map(repair -> repair + "; or save a member's data as it is, with "
                                                         + Remedy.BACKUP_FROM.in(
                                                                 fleet,

@@ -115,7 +115,7 @@ public record RehearsalHost(Host master, Cluster cluster, Inventory inventory) {
             if (!look.ok()) {
                 return Optional.of(
                         look.err().isBlank()
-                                ? "it did not name its programs in time"
+                                ? "it timed out while kha looked for its etcd and kube-apiserver binaries"
                                 : look.err().strip());
             }
             long sent = (packed
@@ -126,7 +126,7 @@ public record RehearsalHost(Host master, Cluster cluster, Inventory inventory) {
             long needed = 2 * sent + DATABASE_COPIES * (bytes >> 20) + PROGRAMS_MIB;
             if (memory(fleet) < needed) {
                 return Optional.of("it has " + memory(fleet) + " MiB of memory available, and " + needed
-                        + " MiB are needed: free some, or add some");
+                            + " MiB are needed: free or add memory");
             }
             return free(fleet, 2) >= sent + SPARE_MIB
                     ? Optional.empty()

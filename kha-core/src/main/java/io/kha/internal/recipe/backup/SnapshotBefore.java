@@ -24,6 +24,7 @@ import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
@@ -167,8 +168,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                             + able.stream()
                                     .map(master -> master + " has " + SPACE.mib(fleet.seen(master)) + " MiB free")
                                     .collect(Collectors.joining(", ")),
-                    "make room on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS
-                            + "; kha.copy(cluster, snapshot, backup) saves one before you delete its folder");
+                    "free disk space on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS
+                            + ". To save one before you delete its directory, use " + Remedy.COPY_SNAPSHOT.in(fleet));
         }
         return keeper.get().equals(seen.host())
                 ? Decision.change(

@@ -123,7 +123,7 @@ public interface SnapshotOccasion {
                     ? Decision.satisfied()
                     : Decision.refused(
                             "etcd",
-                            "kha keeps a snapshot before an upgrade, but no member of etcd is healthy",
+                            "kha keeps a snapshot before an upgrade, but no etcd member is healthy",
                             "first apply the definition with the version that the cluster has, and upgrade when verify finds etcd healthy");
         }
     }
@@ -161,7 +161,7 @@ public interface SnapshotOccasion {
         public Decision withoutQuorum(Fleet fleet) {
             return Decision.refused(
                     "etcd",
-                    "kha keeps a snapshot before a rotation, but no member of etcd is healthy",
+                    "kha keeps a snapshot before a rotation, but no etcd member is healthy",
                     "apply the definition first, and rotate when verify finds etcd healthy");
         }
     }

@@ -86,13 +86,13 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
         if (!runs(seen, cluster)) {
             return Optional.of(error(
                     host,
-                    "the definition's timer for snapshots does not run, or would not after a reboot",
+                    "the systemd timer for etcd snapshots is not running, or would not start after a reboot",
                     "apply a plan"));
         }
         var every = cluster.maintenance().snapshots().orElseThrow().every();
         var age = TimerPart.newest(seen, cluster).map(taken -> Duration.between(taken, fleet.now()));
-        var state = age.map(old -> "the timer's newest snapshot is " + Math.max(0, old.toMinutes()) + " min old")
-                .orElse("the timer has no snapshot in " + folder);
+        var state = age.map(old -> "the newest scheduled snapshot is " + Math.max(0, old.toMinutes()) + " min old")
+                .orElse("there is no scheduled snapshot in " + folder);
         // One may be missed while the member restarts.
         var recent = age.filter(old -> old.compareTo(every.multipliedBy(2).plus(GRACE)) <= 0)
                 .isPresent();
@@ -106,9 +106,9 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
                             "apply a plan, check the host's clock, and " + again));
         }
         var said = seen.get(SAID).out().strip();
-        var what = state + ", and its last run has failed" + (said.isEmpty() ? "" : ": " + said);
-        var remedy = "remove the cause, which `journalctl -u " + SERVICE
-                + "` shows in full; then wait for the timer, or " + again;
+        var what = state + ", and the timer's last run has failed" + (said.isEmpty() ? "" : ": " + said);
+        var remedy = "fix the cause, which `journalctl -u " + SERVICE
+                            + "` shows in full. Then wait for the timer, or " + again;
         return Optional.of(recent ? warning(host, what, remedy) : error(host, what, remedy));
     }
 }

@@ -124,7 +124,7 @@ public final class TimerFiles {
                         host.name(),
                         host.name(),
                         step,
-                        "the timer's snapshots in " + String.join(" and ", folders) + " are deleted"));
+                        "the scheduled etcd snapshots in " + String.join(" and ", folders) + " are deleted"));
     }
 
     /**

@@ -32,7 +32,7 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
 
     /** @param deletes false in a restore, after which another of the snapshots may be needed */
     public TimerSet(boolean deletes) {
-        super(StepId.TIMER_SET, "the host has the definition's timer for snapshots, or none");
+        super(StepId.TIMER_SET, "the timer for etcd snapshots matches the definition");
         this.deletes = deletes;
     }
 
@@ -53,10 +53,10 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
     public Decision decide(Seen seen, Fleet fleet) {
         return TimerFiles.wanted(seen.host(), fleet.cluster())
                 .map(timer -> Decision.of(
-                        "the timer is missing, stopped, or was set for another definition or by another kha",
+                        "the timer is missing, stopped, or was set for another definition or by another kha version",
                         set(timer, seen, fleet)))
                 .orElseGet(() -> Decision.of(
-                        "the definition has no timer for this host", deletes ? TimerFiles.removed(seen) : List.of()));
+                        "the definition has no scheduled snapshots for this host", deletes ? TimerFiles.removed(seen) : List.of()));
     }
 
     @Override

@@ -82,17 +82,17 @@ public record TimerSnapshot(SnapshotName name, Host member) {
                                 .findFirst()
                                 .orElseThrow(
                                         () -> refused(
-                                                "it has no keys, and no master that answers has the cluster's: bring one back, or restore a backup"));
+                                                "it contains no keys, and no reachable master has the cluster's keys: bring a master back, or restore a backup"));
         var own = ClusterIdentity.of(seen.text(file("identity").path()), Stream.empty());
         var masters = ClusterIdentity.of(master);
         if (own.id().isEmpty() || !own.id().equals(masters.id())) {
-            throw refused("it is of another cluster (" + own + ") than " + master.host() + " (" + masters
-                    + "): take a snapshot of this cluster");
+            throw refused("it belongs to another cluster (" + own + ") than " + master.host() + " (" + masters
+                            + "): choose a snapshot of this cluster");
         }
         if (kept.isEmpty() && !seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
             throw refused(
-                    "it has no keys, and a rotation has replaced those of its time: take a later snapshot, or the one that kha kept"
-                            + " with the keys before that rotation; " + Remedy.SNAPSHOTS.in(fleet) + " lists them");
+                    "it contains no keys, and the keys that it needs have since been rotated. Choose a later snapshot, or the one that kha saved with the keys before that rotation. "
+                            + Remedy.SNAPSHOTS.in(fleet) + " lists the snapshots");
         }
         var keys = !kept.isEmpty() ? kept : BackupContents.of(master, fleet).keys();
         var status = EtcdStatus.of(new CommandAnswer(0, seen.text(file("status").path()), ""));

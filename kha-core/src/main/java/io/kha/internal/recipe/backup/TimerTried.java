@@ -28,7 +28,7 @@ public final class TimerTried extends FixedReadsStep implements MaintenanceStep,
     public TimerTried(boolean deletes) {
         super(
                 StepId.TIMER_TRIED,
-                "the timer has taken a snapshot of the cluster as it is defined",
+                "the snapshot timer has taken a snapshot with the current settings",
                 List.of(TimerFiles.FOLDERS, TimerFiles.UNTRIED));
         this.deletes = deletes;
     }

@@ -18,6 +18,6 @@ public final class ModeChange {
         return Decision.refused(
                 host,
                 what + " runs as " + is + ", but the definition asks for " + wanted,
-                "set " + remedy + "; kha does not change this on a running cluster");
+                "set " + remedy + ", because kha does not change this on a running cluster");
     }
 }

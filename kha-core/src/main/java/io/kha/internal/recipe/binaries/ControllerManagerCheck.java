@@ -37,7 +37,7 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                 new Question(
                         mayCreate("serviceaccounts", "system:" + MANAGER, api),
                         "yes",
-                        "the controller-manager may not make the accounts of its controllers",
+                        "the controller-manager is not allowed to create the service accounts of its controllers",
                         BINDINGS),
                 new Question(
                         mayCreate("pods", "system:" + MANAGER, api),
@@ -47,7 +47,7 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                 new Question(
                         mayCreate("pods", "system:serviceaccount:kube-system:replicaset-controller", api),
                         "yes",
-                        "the controller of ReplicaSets may not create pods",
+                        "the ReplicaSet controller is not allowed to create pods",
                         BINDINGS)));
         new UnitHealth(MANAGER, master, cluster)
                 .server()
@@ -64,7 +64,7 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                                             .kubeconfig(),
                                     server),
                             "Error from server (Forbidden)",
-                            server + "/metrics does not refuse a client without rights",
+                            server + "/metrics does not refuse an unauthorized client",
                             "remove authorization-always-allow-paths from the extraArgs, or " + BINDINGS));
                 });
         return all;

@@ -51,7 +51,7 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
 
     @Override
     public String title() {
-        return program + " takes its flags";
+        return program + " accepts its flags";
     }
 
     @Override
@@ -91,21 +91,21 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
         if (answer.exit() == NO_START) {
             return Decision.refused(
                     program.toString(),
-                    "the program does not start: " + last,
-                    "give programs for the host's processor, and install the libraries that they need");
+                    "the binary does not start: " + last,
+                    "provide binaries for the host's CPU architecture, and install the libraries that they need");
         }
         if (!answer.ok()) {
             return Decision.refused(
                     program.toString(),
-                    "version " + version + " does not take its flags: " + complaint(said),
-                    "correct the definition's extraArgs; `" + path + " --help` on a host lists the flags");
+                    "version " + version + " does not accept its flags: " + complaint(said),
+                    "correct the definition's extraArgs. `" + path + " --help` on a host lists the flags");
         }
         return last.matches("(.* )?v?" + Pattern.quote(version) + "([+-].*)?")
                 ? program == UnitProgram.SCHEDULER && !taken ? gatesOfNodes(path, seen, fleet) : Decision.satisfied()
                 : Decision.refused(
                         program.toString(),
-                        "the program's version is " + last + ", but the definition has " + version,
-                        "give programs of the definition's version");
+                        "the binary's version is " + last + ", but the definition has " + version,
+                        "provide binaries of the definition's version");
     }
 
     private static Decision gatesOfNodes(String scheduler, Seen seen, Fleet fleet) {
@@ -115,8 +115,8 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
             if (!answer.ok()) {
                 return Decision.refused(
                         gates.getKey(),
-                        "version " + fleet.cluster().kubernetes() + " does not take its feature gates: "
-                                + complaint((answer.err() + answer.out()).strip()),
+                        "version " + fleet.cluster().kubernetes() + " does not accept its feature gates: "
+                            + complaint((answer.err() + answer.out()).strip()),
                         "correct the feature gates in the definition");
             }
         }

@@ -38,7 +38,7 @@ public final class KubeconfigsWritten extends NamedStep {
     }
 
     public KubeconfigsWritten() {
-        super(StepId.BINARIES_KUBECONFIGS, "the programs have their kubeconfigs");
+        super(StepId.BINARIES_KUBECONFIGS, "the components have their kubeconfigs");
     }
 
     /** Controller-manager and scheduler use their own apiserver, which in an upgrade is never older than they are. */
@@ -73,7 +73,7 @@ public final class KubeconfigsWritten extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         return Decision.of(
-                "kubeconfigs are missing or have earlier certificates",
+                "kubeconfigs are missing or have outdated certificates",
                 outdated(HostUnit.programs(seen.host(), fleet.cluster()), seen, fleet.cluster()));
     }
 

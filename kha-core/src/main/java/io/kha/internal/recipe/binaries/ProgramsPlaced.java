@@ -37,7 +37,7 @@ public final class ProgramsPlaced extends NamedStep {
     private static final Pattern STARTED = Pattern.compile("(?m)^ExecStart=(\\S+)");
 
     public ProgramsPlaced() {
-        super(StepId.BINARIES_PROGRAMS, "Kubernetes' programs are installed");
+        super(StepId.BINARIES_PROGRAMS, "the Kubernetes binaries are installed");
     }
 
     /** The program's file on its hosts. */
@@ -121,7 +121,7 @@ public final class ProgramsPlaced extends NamedStep {
             return Decision.refused(
                     seen.host().name(),
                     "the host lacks " + String.join(", ", missing),
-                    "install these programs, name their packages in the definition's binaries, or let kha send them: "
+                    "install these binaries, list their packages under `binaries` in the definition, or let kha send them: "
                             + Remedy.PROGRAMS_FOLDER.in(fleet));
         }
         var ops = new ArrayList<Op>();
@@ -139,6 +139,6 @@ public final class ProgramsPlaced extends NamedStep {
                         Objects.requireNonNull(files.programs().get(name))));
             }
         });
-        return Decision.of("programs are missing or have another version", ops);
+        return Decision.of("binaries are missing or have another version", ops);
     }
 }

@@ -91,7 +91,7 @@ public final class RequestsMade extends NamedStep {
                         .attached(Duration.ofMinutes(1), Map.of()));
             }
         }
-        return Decision.of("requests are missing or have other names", ops);
+        return Decision.of("certificate requests are missing or are for other names", ops);
     }
 
     /** The requests whose certificates are missing, wrong or near their end, by their files on the controller. */

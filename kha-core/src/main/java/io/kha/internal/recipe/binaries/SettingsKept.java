@@ -41,7 +41,7 @@ public final class SettingsKept extends NamedStep {
     private static final List<String> UNNOTED = List.of("serviceProxy=kube-proxy", "cloudProvider=none");
 
     public SettingsKept() {
-        super(StepId.BINARIES_SETTINGS, "the host has noted its lasting settings");
+        super(StepId.BINARIES_SETTINGS, "the host has a record of its immutable settings");
     }
 
     @Override
@@ -100,9 +100,9 @@ public final class SettingsKept extends NamedStep {
         return Decision.refused(
                 seen.host().name(),
                 cluster.binaries().isPresent()
-                        ? "kubeadm has made the node, but the definition has binaries"
-                        : "the node was made from binaries, but the definition has none",
-                "keep the way in which the cluster was made; kha does not convert clusters");
+                        ? "the node was set up with kubeadm, but the definition sets `binaries`"
+                        : "the node was set up without kubeadm, but the definition does not set `binaries`",
+                "keep the installation method that the cluster was built with, because kha does not convert clusters");
     }
 
     @Override
@@ -140,8 +140,9 @@ public final class SettingsKept extends NamedStep {
                         .orElseGet(Decision::satisfied)
                 : Decision.refused(
                         seen.host().name(),
-                        "the definition changes lasting settings of the node: " + String.join(", ", changed),
-                        "keep these settings; or reset first, by " + Remedy.RESET_HOSTS.in(fleet)
-                                + " for another role and by " + Remedy.RESET_CLUSTER.in(fleet) + " for the rest");
+                        "the definition changes immutable settings of the node: " + String.join(", ", changed),
+                        "keep these settings; or reset first, with " + Remedy.RESET_HOSTS.in(fleet)
+                            + " to change a host's role, or with " + Remedy.RESET_CLUSTER.in(fleet)
+                            + " to change any other of them");
     }
 }

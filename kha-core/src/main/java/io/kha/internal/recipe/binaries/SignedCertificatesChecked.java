@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Refuses certificates of outside authorities that are missing or would not work. */
 public final class SignedCertificatesChecked extends NamedStep {
     public SignedCertificatesChecked() {
-        super(StepId.BINARIES_SIGNED, "the signed certificates fit");
+        super(StepId.BINARIES_SIGNED, "the externally signed certificates are valid for the host");
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Gives hosts the certificates of the authorities that they trust, without keys. An authority is never overwritten by another. */
 public final class TrustPlaced extends NamedStep {
     public TrustPlaced() {
-        super(StepId.BINARIES_TRUST, "the host has the authorities' certificates");
+        super(StepId.BINARIES_TRUST, "the host has the CA certificates");
     }
 
     @Override
@@ -49,11 +49,11 @@ public final class TrustPlaced extends NamedStep {
                     && RotationNote.of(fleet).isEmpty()) { // a file that is only planned has no digest yet
                 return Decision.refused(
                         seen.host().name(),
-                        ca.certificate() + " is another authority than "
-                                + (outside.isPresent() ? "the one in the definition's folder" : "the masters have"),
+                        ca.certificate() + " is another CA than "
+                            + (outside.isPresent() ? "the one in the definition's directory" : "the masters have"),
                         outside.isPresent()
-                                ? "define the authorities that the cluster was made with; kha does not change them"
-                                : "find out which authority the cluster uses, and remove the other file; kha never overwrites an authority");
+                                ? "define the CAs that the cluster was built with, because kha does not change them"
+                                : "find out which CA the cluster uses, and remove the other file. kha never overwrites a CA");
             }
         }
         return Decision.of("certificates are missing", ops);

@@ -16,7 +16,7 @@ import java.util.List;
 /** Gives the programs of a node their certificates, and renews them. Later steps restart the programs, one host at a time. */
 public final class UnitCertificatesIssued extends NamedStep {
     public UnitCertificatesIssued() {
-        super(StepId.BINARIES_CERTIFICATES, "the programs have their certificates");
+        super(StepId.BINARIES_CERTIFICATES, "the components have their certificates");
     }
 
     @Override

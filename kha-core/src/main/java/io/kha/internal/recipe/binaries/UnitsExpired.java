@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class UnitsExpired extends NamedStep implements MaintenanceStep {
     public UnitsExpired() {
-        super(StepId.BINARIES_EXPIRED, "no program runs with an expired certificate");
+        super(StepId.BINARIES_EXPIRED, "no component runs with an expired certificate");
     }
 
     private static LeafFiles own(UnitProgram program, Host host, Cluster cluster) {

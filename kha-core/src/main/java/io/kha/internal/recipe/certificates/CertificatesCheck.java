@@ -144,12 +144,12 @@ public final class CertificatesCheck extends NamedCheck {
                         "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
                         renewed
                                 ? renewal(fleet.cluster())
-                                        + "; kha renews expired certificates over SSH, and needs no running API for that"
+                            + ". kha renews expired certificates over SSH, and needs no running API for that"
                                 : remedy(host, path, fleet.cluster())
                                         + (isEtcds(path)
                                                         && !fleet.cluster().etcdMembers().stream()
                                                                 .allMatch(fleet::answers)
-                                                ? ". While a member of etcd does not answer, an apply puts this off as long as it can"
+                                                ? ". While an etcd member does not answer, an apply postpones the renewal as long as it can"
                                                 : "")),
                 renewed ? Sign.EXPIRED : Sign.NONE));
     }
@@ -192,18 +192,19 @@ public final class CertificatesCheck extends NamedCheck {
                     + ", and apply a plan";
         }
         if (AUTHORITIES.contains(path)) {
-            return "replace this CA before that day, by the three stages of " + Remedy.ROTATE.in(cluster)
-                    + "; every certificate that the CA signed ends with it";
+            return "replace this CA before it expires, with the three stages of "
+                            + Remedy.ROTATE.in(cluster)
+                            + ". Every certificate that the CA signed becomes invalid when the CA expires";
         }
         if (OutsideAuthority.outside(cluster)) {
-            return OutsideAuthority.REMEDY + "; then apply a plan";
+            return OutsideAuthority.REMEDY + ". Then apply a plan";
         }
         if (cluster.binaries().isPresent()
                 || isEtcds(path)
                 || path.equals(KubeletServing.FILE)
                 || (MASTER.contains(path) && Release.of(cluster).isMaintained())) {
-            return renewal(cluster) + "; kha renews the certificate when less than "
-                    + cluster.pki().renewBefore().toDays() + " days are left";
+            return renewal(cluster) + ". kha renews the certificate when less than "
+                            + cluster.pki().renewBefore().toDays() + " days are left";
         }
         var file = path.substring(path.lastIndexOf('/') + 1);
         var renew = Release.of(cluster).renewCertificate();
@@ -217,7 +218,7 @@ public final class CertificatesCheck extends NamedCheck {
         if (path.equals(KUBELET) || path.equals(KUBELET_CONF)) {
             return "read in `journalctl -u kubelet` on the host why the kubelet does not renew it. If the certificate has expired, "
                     + (Release.of(cluster).isMaintained()
-                            ? "apply a plan; kha gives the kubelet a new one"
+                            ? "apply a plan. kha gives the kubelet a new one"
                             : "make a new " + KUBELET_CONF
                                     + " on a master with `kubeadm alpha kubeconfig user --org system:nodes --client-name system:node:"
                                     + host.name() + "`, copy it to the host and restart the kubelet");

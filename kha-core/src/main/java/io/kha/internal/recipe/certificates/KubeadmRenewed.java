@@ -103,7 +103,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         var due = fleet.now().plus(Collections.min(List.of(cluster.pki().renewBefore(), EARLIEST)));
         var end = end(seen, cluster).filter(due::isAfter);
         var reason = UNFINISHED.or(
-                seen, end.map(time -> "a certificate ends on " + LocalDate.ofInstant(time, ZoneOffset.UTC)));
+                seen, end.map(time -> "a certificate expires on " + LocalDate.ofInstant(time, ZoneOffset.UTC)));
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }

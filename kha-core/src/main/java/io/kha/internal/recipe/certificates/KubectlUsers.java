@@ -169,7 +169,8 @@ public final class KubectlUsers extends NamedStep {
             if (!answer.ok() || lines.size() < 2) {
                 return Decision.refused(
                         seen.host().name(),
-                        "the host has no user " + user + " with a home, who is to get a kubeconfig",
+                        "the user " + user
+                            + " should get a kubeconfig, but does not exist on the host or has no home directory",
                         "create the user, or remove the name from the definition's kubectlUsers");
             }
             var owner = lines.get(0);
@@ -197,7 +198,7 @@ public final class KubectlUsers extends NamedStep {
             }
             ops.add(new Op.WriteFile(path, "0600", owner, content));
         }
-        return Decision.of("a kubeconfig is missing, or has an earlier certificate", ops);
+        return Decision.of("a kubeconfig is missing, or has an outdated certificate", ops);
     }
 
     /** Whether a kubeconfig has no other CA than the administrator's, and no second cluster, whose CA can be in a file. */

@@ -154,11 +154,11 @@ public record StaticPods(Cluster cluster) implements Components {
                             seen.host(),
                             file,
                             UnknownRead.Why.UNANSWERED,
-                            "the command is no list with one word a line: "
-                                    + flag.getValue()
+                            "the manifest's command is not a list with one argument per line: "
+                            + flag.getValue()
                                             .map(value -> "add --" + name + "=" + value)
                                             .orElse("remove --" + name)
-                                    + " by hand"));
+                            + " by hand"));
         }
         return script.defining("manifest_" + program, List.of("printf", "%s", text));
     }

@@ -88,7 +88,7 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
         if (changes.isEmpty() && !seen.get(unfinished().read()).exists()) {
             return units.stream().allMatch(unit -> unit.health().isWell(seen))
                     ? Decision.satisfied()
-                    : Decision.change("a program is not healthy", healthy);
+                    : Decision.change("a component is not healthy", healthy);
         }
         var restarted = programs.stream()
                 .filter(program -> changes.contains(Units.restart(program)))
@@ -109,7 +109,7 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
                 return Decision.refused(
                         seen.host().name(),
                         "the only apiserver that is ready would restart",
-                        "run `systemctl stop kube-apiserver` on the other masters; an apply starts stopped units first, with the definition's settings");
+                        "run `systemctl stop kube-apiserver` on the other masters. An apply starts stopped units first, with the definition's settings");
             }
             ops.addAll(Components.awaitOthers(seen, fleet, well.negate()));
         }

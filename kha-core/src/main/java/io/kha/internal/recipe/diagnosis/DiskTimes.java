@@ -31,7 +31,7 @@ public final class DiskTimes {
                     Severity.ERROR,
                     ID,
                     host.name(),
-                    "the disk cannot be tried: dd has not told its times",
+                    "the disk's latency cannot be measured, because dd printed no timings",
                     "install coreutils there, then check again"));
         }
         var millis = seconds.stream()
@@ -46,10 +46,10 @@ public final class DiskTimes {
                         ID,
                         host.name(),
                         "an fsync on the disk of " + folder + " takes " + (long) Math.ceil(slow)
-                                + " ms at the 99th percentile of "
-                                + millis.length + " writes, and " + Math.round(percentile(millis, 50))
-                                + " ms at the median; etcd needs the first below " + ADVISED + " ms",
-                        "put that folder on a faster disk, or on one that nothing else writes to"));
+                            + " ms at the 99th percentile of " + millis.length + " writes, and "
+                            + Math.round(percentile(millis, 50))
+                            + " ms at the median. etcd needs the 99th percentile below " + ADVISED + " ms",
+                        "put that directory on a faster disk, or on one that nothing else writes to"));
     }
 
     private static double percentile(double[] sorted, int percent) {

@@ -53,12 +53,12 @@ public final class LinkFaults {
             int size = Integer.parseInt(arrived.getOrDefault(link.source() + " " + Probe.key(need), "0"));
             var answer = sent.getOrDefault(link.target() + " " + Probe.key(need), "");
             if (size == 0 && !answer.equals("open")) { // a refusal alone may be a firewall's
-                blocked(link, need, "packets for " + need + " do not get", over, "let " + need + " pass");
+                blocked(link, need, "packets for " + need + " do not arrive", over, "let " + need + " pass");
             } else if (need.protocol() == NeededTraffic.TCP && answer.isEmpty() && !unopened.test(need)) {
                 blocked(
                         link,
                         need,
-                        need + " gives no answers to packets that get",
+                        need + " gives no answers to packets that arrive",
                         over,
                         "let the answers of " + need + " pass");
             } else if (link.measures(need)) {
@@ -70,16 +70,16 @@ public final class LinkFaults {
         if (largest < 0 || largest >= own) {
             return; // a closed port has its own finding
         }
-        var lost = "packets of " + own + " bytes, the sender's MTU, do not get";
+        var lost = "packets of " + own + " bytes, the sender's MTU, do not arrive";
         if (largest < Probe.SMALL) {
             add(
                     link,
                     new Fault(
                             Severity.WARNING,
                             MTU,
-                            "the MTU cannot be tried",
+                            "the MTU cannot be tested",
                             over + ", because SYN packets with data do not arrive",
-                            "try it yourself, with `ping -M do -s SIZE`"));
+                            "test it yourself, with `ping -M do -s SIZE`"));
         } else if (largest < Math.min(own, other)) {
             add(
                     link,
@@ -88,8 +88,8 @@ public final class LinkFaults {
                             MTU,
                             lost,
                             over + "; the largest that arrived had " + largest,
-                            "raise the MTU of the network between them, or lower that of all hosts' interfaces to "
-                                    + largest));
+                            "raise the MTU of the network between them, or lower the MTU of all hosts' interfaces to "
+                            + largest));
         } else { // TCP agrees on the smaller size
             add(
                     link,

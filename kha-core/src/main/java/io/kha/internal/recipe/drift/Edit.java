@@ -95,7 +95,7 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
                         + ", and apply that before any other change")
                 .orElse(
                         removed
-                                ? "to keep that, take it out of the definition if it is there"
+                                ? "to keep this removal, also remove the setting from the definition if it is there"
                                 : "no setting of the definition can keep it");
     }
 }

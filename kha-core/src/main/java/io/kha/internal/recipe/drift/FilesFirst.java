@@ -103,7 +103,7 @@ public final class FilesFirst {
                         severity,
                         host.name(),
                         "the node lacks " + Lists.few(lost),
-                        "apply the running version first, which writes lost files"));
+                        "first apply the definition with the version that is running, which recreates lost files"));
             }
             var kubeconfig = lost.contains(Roles.KUBELET.path());
             plan.steps().stream()

@@ -178,7 +178,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
             // The flag is new to the definition, but not to the cluster, so it is no pending setting.
             if (!cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(EncryptionConfig.FLAG)) {
                 return refused.apply(
-                        "a new one could not read Secrets: etcd's database has encrypted values",
+                        "with a new manifest the apiserver could not read Secrets, because etcd's database has encrypted values",
                         "add --" + EncryptionConfig.FLAG
                                 + " with the file that the apiserver used, and its volume, to the definition;"
                                 + " or put a copy of the manifest back");
@@ -197,9 +197,9 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                                                 .kubernetes()
                                                 .toString())))) {
             return refused.apply(
-                    "an upgrade has not ended, so its version is unknown",
+                    "an upgrade has not finished, so its version is unknown",
                     copy
-                            + "; or take it from kubeadm's newest folder in /etc/kubernetes/tmp, if that has the version that ran last");
+                            + "; or take it from kubeadm's newest directory in /etc/kubernetes/tmp, if that has the version that ran last");
         }
         if (file.name().equals("etcd")) {
             // Without its data, the member of a new manifest would found an empty cluster.
@@ -221,14 +221,14 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 && masters(fleet)
                         .anyMatch(it -> StaticPod.of(it, file.name()).flags().containsKey(EncryptionConfig.FLAG))) {
             return refused.apply(
-                    "a new one could not read Secrets: the definition lacks --" + EncryptionConfig.FLAG, copy);
+                    "with a new manifest the apiserver could not read Secrets, because the definition lacks --"
+                            + EncryptionConfig.FLAG, copy);
         }
         return file.path().equals(NodeFile.CONFIG) && otherConfig(fleet).isEmpty()
                 ? refused.apply(
                         "no other node has it",
-                        "on one node, write into it the key `kubelet` of the ConfigMap kubelet-config in kube-system,"
-                                + " and plan again; without an API, run `kubeadm init phase kubelet-start --config "
-                                + Names.INIT_DOCUMENT + "` on the first master")
+                        "on one node, copy the key `kubelet` of the ConfigMap kubelet-config in kube-system into this file, and plan again; without an API, run `kubeadm init phase kubelet-start --config "
+                            + Names.INIT_DOCUMENT + "` on the first master")
                 : Optional.empty();
     }
 

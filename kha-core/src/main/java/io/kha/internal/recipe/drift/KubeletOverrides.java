@@ -67,8 +67,8 @@ final class KubeletOverrides implements Comparison {
                         it -> new Drift(
                                 NodeFile.CONFIG,
                                 Drift.Kind.NOT_IN_FORCE,
-                                "cannot put the definition's " + it.getKey() + " in force: " + it.getValue()
-                                        + " overrides it",
+                                "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
+                            + " overrides it",
                                 "remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)"))
                 .toList();
     }

@@ -33,7 +33,7 @@ public final class LostEdits {
                         step.host(),
                         edit.path() + " (" + edit.name() + ")",
                         step.id(),
-                        "this " + edit.verb() + ", and the file is written anew; " + edit.howToKeep(fleet)))
+                        "this " + edit.verb() + ", and the plan overwrites the file; " + edit.howToKeep(fleet)))
                 .toList();
     }
 
@@ -98,8 +98,8 @@ public final class LostEdits {
                     .flatMap(step -> ofKeys(step, seen, fleet).stream())
                     .map(edit -> Problem.error(
                             master.name(),
-                            "the plan would make Secrets unreadable: it writes " + edit.path() + " anew, in which "
-                                    + edit.name() + " " + edit.verb(),
+                            "the plan would make Secrets unreadable: it overwrites " + edit.path() + ", in which "
+                            + edit.name() + " " + edit.verb(),
                             edit.howToKeep(fleet)))
                     .forEach(problems::add);
         }

@@ -78,8 +78,8 @@ final class RunningFlags implements Comparison {
                 .map(flags -> new Drift(
                         Apiservers.manifest(pod).path(),
                         Drift.Kind.NOT_IN_FORCE,
-                        "is not in force: the running " + pod + " differs in " + Lists.few(flags),
-                        "move any copy of it out of that folder, and run `systemctl restart kubelet` on the host"));
+                        "is not in effect: the running " + pod + " differs in " + Lists.few(flags),
+                        "move any copy of it out of that directory, and run `systemctl restart kubelet` on the host"));
     }
 
     /** Only names, because values may be secret. The kubelet expands variables. */

@@ -56,9 +56,10 @@ final class RuntimeConfig implements Comparison {
                 .mapToObj(at -> new Drift(
                         ContainerdConfig.PATH,
                         Drift.Kind.EDITED,
-                        "was edited in line " + (at + 1) + ", which kha keeps but gives to no new node",
-                        "remove the file's first line to make it your own; or move the edit into a file of "
-                                + ContainerdConfig.DROP_INS + " in system.files"))
+                        "was edited in line " + (at + 1)
+                            + ". kha keeps the edit, but does not copy it to new nodes",
+                        "remove the file's first line to manage the file yourself; or move the edit into a file of "
+                            + ContainerdConfig.DROP_INS + " in system.files"))
                 .toList();
     }
 

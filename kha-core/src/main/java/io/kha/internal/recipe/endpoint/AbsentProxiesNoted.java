@@ -33,7 +33,7 @@ public final class AbsentProxiesNoted extends FixedReadsStep {
     public AbsentProxiesNoted() {
         super(
                 StepId.ENDPOINT_ABSENT_PROXIES,
-                "absent nodes still know a master",
+                "the API proxies of absent nodes still list a master that stays",
                 Lists.with(Roles.reads(), Read.text(NOTE), Read.text(NginxConfig.ALL)));
     }
 
@@ -47,8 +47,8 @@ public final class AbsentProxiesNoted extends FixedReadsStep {
             if (Collections.disjoint(known, masters)) {
                 return Decision.refused(
                         node.name(),
-                        Repairs.absence(List.of(node), cluster) + ", and its proxy knows only the masters "
-                                + String.join(", ", known) + ", of which none stays",
+                        Repairs.absence(List.of(node), cluster) + ", and its API proxy lists only the masters "
+                            + String.join(", ", known) + ", which are all being removed",
                         Repairs.wayBack(List.of(node), cluster));
             }
             if (!known.equals(masters)) {
@@ -59,7 +59,7 @@ public final class AbsentProxiesNoted extends FixedReadsStep {
             return Decision.satisfied();
         }
         return Decision.change(
-                "other nodes than before miss a change of the masters",
+                "the record of which absent nodes missed a change of masters is out of date",
                 note.isEmpty() ? new Op.Remove(NOTE) : NeededOps.written(NOTE, "0644", Content.of(note.toString())));
     }
 

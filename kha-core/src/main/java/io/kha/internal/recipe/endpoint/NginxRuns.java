@@ -128,7 +128,8 @@ public final class NginxRuns extends NamedStep {
                         && Roles.isMaster(seen))
                 .map(port -> Decision.refused(
                         "endpoint",
-                        "the nodes' proxies have the port " + port + ", which a running cluster keeps",
+                        "the nodes' API proxies use the port " + port
+                            + ", which cannot change in a running cluster",
                         "set the port to " + port + " again"));
     }
 

@@ -35,7 +35,7 @@ public final class ReadyApiserversListed extends NamedStep {
     /** The step for the nodes of a cluster with a proxy on every node. */
     public static ReadyApiserversListed forProxy() {
         return new ReadyApiserversListed(
-                StepId.ENDPOINT_PROXY_APISERVERS, "the node's proxy knows the masters, and which are ready");
+                StepId.ENDPOINT_PROXY_APISERVERS, "the node's API proxy knows which masters are ready");
     }
 
     private static Service service(Cluster cluster, List<Host> masters, Balancer balancer) {

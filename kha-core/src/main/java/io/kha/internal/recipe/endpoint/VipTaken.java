@@ -62,7 +62,7 @@ public final class VipTaken {
     }
 
     static String byStranger(Cluster cluster) {
-        return "a host that is no master of this definition answers at the VIP "
-                + cluster.endpoint().hostPort();
+        return "a host that is not a master of this definition answers at the VIP "
+                            + cluster.endpoint().hostPort();
     }
 }

@@ -63,7 +63,7 @@ public final class EtcdCertificates extends NamedStep {
             return Decision.refused(
                     seen.host().name(),
                     CaFiles.ETCD.certificate() + " differs from the file on the masters " + others,
-                    "find out which CA etcd uses, and remove the other file; kha never overwrites a CA");
+                    "find out which CA etcd uses, and remove the other file. kha never overwrites a CA");
         }
         var ops = new ArrayList<Op>(authority(seen, fleet));
         var reasons = new ArrayList<String>();

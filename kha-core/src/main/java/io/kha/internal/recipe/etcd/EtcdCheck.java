@@ -206,7 +206,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                             .anyMatch(it -> !fleet.answers(it)
                                     && !cluster.outForRepair().contains(it));
             var next =
-                    absent ? "apply with dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet) : fault.next(cluster);
+                    absent ? "apply, naming the dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet) : fault.next(cluster);
             return lost.root(Rank.QUORUM, first.getValue(), fault.what(), next);
         }
         if (!dataless.isEmpty()) {
@@ -226,13 +226,13 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         return SurvivingMembers.areEnough(fleet)
                 ? lost.root(
                         Rank.QUORUM,
-                        "etcd's members have their data, but form no quorum",
+                        "the API is down because etcd's members form no quorum, although they have their data",
                         Remedy.APPLY.applied(cluster)
                                 + " to start stopped members; if they run, check the network between them")
                 : lost.root(
                         Rank.QUORUM,
                         silent,
-                        "no answer, so too few of etcd's members are left",
+                        "no answer, so etcd has no quorum and the API is down",
                         Remedy.REACH.in(cluster, String.join(", ", silent)) + "; if lost for good, begin with "
                                 + Remedy.BACKUP_FROM.in(cluster, survivors.get(0)));
     }
@@ -240,7 +240,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
     /** Adds the state of each member to the finding that none is healthy. */
     private Finding lost(Finding margin, List<Finding> dataless, Map<String, String> unhealthy, Fleet fleet) {
         var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
-        var what = new StringBuilder("etcd has no quorum: " + margin.what());
+        var what = new StringBuilder("the API is down because etcd has no quorum: " + margin.what());
         dataless.stream()
                 .collect(groupingBy(Finding::what, LinkedHashMap::new, mapping(Finding::host, joining(", "))))
                 .forEach((cause, hosts) -> what.append("; on " + hosts + " " + cause));
@@ -301,7 +301,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 Severity.ERROR,
                 ID,
                 "",
-                healthy == quorum ? seen + "; if the others are down, one more failure stops etcd and the API" : seen,
+                healthy == quorum ? "one more failure stops etcd and the API: " + seen : seen,
                 healthy > 0 ? "repair the other members first" : withoutQuorum));
     }
 }

@@ -79,7 +79,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
             return Optional.empty();
         }
         return Optional.of(Decision.postponed(
-                "a member of etcd restarts only when these have left: " + leaving,
+                "an etcd member cannot restart until these hosts have left: " + leaving,
                 "then apply " + Remedy.NEW_PLAN.in(cluster)));
     }
 

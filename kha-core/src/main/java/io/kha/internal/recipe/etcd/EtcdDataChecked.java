@@ -69,10 +69,10 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                         ? new Decision.Refused(
                                 name,
                                 what + ": an interrupted apply has removed it, or a restore left it out",
-                                "after a restore, save the host's data if you may need it: "
-                                        + Remedy.BACKUP_FROM_ANY.in(fleet)
-                                        + " takes the name of a member as its last argument. Then let the host leave, which resets it: apply a definition that has it only in "
-                                        + Remedy.LEAVING.in(fleet) + ". After that, add it again")
+                                "after a restore, first save the host's data if you may need it, by giving its name to "
+                            + Remedy.BACKUP_FROM_ANY.in(fleet)
+                            + ". Then let the host leave, which resets it: apply a definition that has it only in "
+                            + Remedy.LEAVING.in(fleet) + ". After that, add it again")
                         : new Decision.Refused(
                                 name,
                                 what + ", and has members that are not in the definition: "

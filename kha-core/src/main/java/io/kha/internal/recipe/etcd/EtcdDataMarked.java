@@ -26,7 +26,7 @@ public record EtcdDataMarked(StepId stepId) implements StepWithId, MaintenanceSt
 
     @Override
     public String title() {
-        return "the member's data has the cluster's identity";
+        return "the etcd data is marked with the cluster's identity";
     }
 
     @Override
@@ -48,7 +48,7 @@ public record EtcdDataMarked(StepId stepId) implements StepWithId, MaintenanceSt
         var identity = new Cells.Cell<>(
                 "identity@" + seen.host(), "the cluster's identity", making -> seen.text(ClusterIdentity.FILE.path()));
         return Decision.change(
-                "the data does not have it yet",
+                "the etcd data is not marked yet",
                 // Without the disk, the write would make a folder that looks like data.
                 EtcdMember.of(seen.host(), fleet).awaitHealthy(),
                 NeededOps.written(file.path(), "0600", fleet.cells().content(identity, Content::of)),

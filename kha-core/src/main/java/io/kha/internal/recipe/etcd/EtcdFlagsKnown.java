@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 public final class EtcdFlagsKnown extends NamedStep {
     public EtcdFlagsKnown() {
-        super(StepId.ETCD_FLAGS, "etcd takes its flags");
+        super(StepId.ETCD_FLAGS, "etcd accepts its flags");
     }
 
     public static List<Host> hosts(Cluster cluster) {
@@ -123,8 +123,8 @@ public final class EtcdFlagsKnown extends NamedStep {
                             (stacked ? "kubeadm's etcd 3." : "etcd 3.") + version.getMinor()
                                     + " does not start with these flags: " + String.join(", ", gone),
                             fleet.cluster().etcd().extraArgs().keySet().containsAll(gone)
-                                    ? "remove them from etcd's extraArgs; after the upgrade, add the new forms that `etcd --help` lists"
-                                    : "a flanneld before 0.18 needs enable-v2: give etcd 3.5, or a later flanneld"));
+                                    ? "remove them from etcd's extraArgs. After the upgrade, add the new forms that `etcd --help` lists"
+                                    : "a flanneld before 0.18 needs enable-v2: use etcd 3.5, or a later flanneld"));
         });
     }
 

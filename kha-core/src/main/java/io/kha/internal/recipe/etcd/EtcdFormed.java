@@ -90,10 +90,8 @@ public final class EtcdFormed extends NamedStep {
                 .map(
                         joining -> Decision.refused(
                                 joining.name(),
-                                "an earlier apply began to add the host to an etcd, but no other host of the definition is a member of that etcd."
-                                        + " An apply would found a second one",
-                                "the definition may be out of date: take the host out of it. If this is the cluster that you mean, add its other"
-                                        + " members to the definition; if those are lost, restore a backup. To use the host for a new cluster, first let it leave the old one; if that is gone, install the host anew"));
+                                "an earlier apply began to add the host to an etcd, but no other host of the definition is a member of that etcd. An apply would bootstrap a second etcd cluster",
+                                "the definition may be out of date: take the host out of it. If this is the cluster that you mean, add its other members to the definition; if those are lost, restore a backup. To use the host for a new cluster, first let it leave the old one, or reinstall the host if the old cluster is gone"));
     }
 
     /**

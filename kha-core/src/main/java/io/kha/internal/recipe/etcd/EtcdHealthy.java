@@ -35,7 +35,7 @@ public final class EtcdHealthy extends NamedStep {
             return Decision.refused(
                     seen.host().name(),
                     "etcd's members have different data (alarm CORRUPT), so etcd accepts no writes",
-                    "verify the cluster; the result names the damaged member and says how to replace it");
+                    "verify the cluster. The result names the damaged member and says how to replace it");
         }
         var ops = new ArrayList<Op>();
         var reason = "the member is healthy, but its marker file " + Notes.ETCD_FORMED + " is missing";

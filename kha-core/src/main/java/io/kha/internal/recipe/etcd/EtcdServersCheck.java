@@ -38,7 +38,7 @@ public final class EtcdServersCheck extends NamedCheck implements NeedsControlPl
                         master.name(),
                         "the apiserver does not know the etcd members at " + String.join(", ", missing)
                                 + ", so it fails if the other members fail",
-                        "apply a plan, which tells one apiserver after the other"));
+                        "apply a plan, which updates the apiservers one at a time"));
             }
         }
         return Symptom.differences(findings);

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public final class EtcdUndivided extends FixedReadsStep {
     public EtcdUndivided() {
         // No reads: etcd/healthy has the members read again after it has waited for one.
-        super(StepId.ETCD_UNDIVIDED, "all members belong to one etcd", List.of());
+        super(StepId.ETCD_UNDIVIDED, "all members belong to one etcd cluster", List.of());
     }
 
     @Override
@@ -46,7 +46,7 @@ public final class EtcdUndivided extends FixedReadsStep {
         return otherIds(fleet)
                 .or(() -> unlisted.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(refused(fleet, "other members do not count " + unlisted + " as theirs")));
+                        : Optional.of(refused(fleet, "the other members do not list " + unlisted + " as members")));
     }
 
     /** Compares only the cluster IDs, which also holds while members come and go. */
@@ -69,10 +69,9 @@ public final class EtcdUndivided extends FixedReadsStep {
     private static Decision.Refused refused(Fleet fleet, String how) {
         return new Decision.Refused(
                 "etcd",
-                "the members belong to different etcds, each with data of its own: " + how,
-                "find out which data you want to keep; after a restore, that of the hosts which the restore named. Save the other data if you may need it: "
-                        + Remedy.BACKUP_FROM_ANY.in(fleet)
-                        + " takes the name of a member as its last argument. Then name the other hosts in "
-                        + Remedy.LEAVING.in(fleet) + ", apply that, and add them again");
+                "the members belong to different etcd clusters, each with separate data: " + how,
+                "decide which data to keep. After a restore, keep the data of the hosts that took part in it. If you may need the other data, save it by giving a member's name to "
+                            + Remedy.BACKUP_FROM_ANY.in(fleet) + ". Then name the other hosts in "
+                            + Remedy.LEAVING.in(fleet) + ", apply that, and add them again");
     }
 }

@@ -22,7 +22,7 @@ import java.util.List;
 /** Removes leaving hosts from etcd, dead ones first, each while all members that stay are healthy. The first member that answers does it. */
 public final class LeavingMembersRemoved extends NamedStep implements MaintenanceStep {
     public LeavingMembersRemoved() {
-        super(StepId.LEAVING_ETCD, "leaving hosts are no members of etcd");
+        super(StepId.LEAVING_ETCD, "leaving hosts are removed from etcd");
     }
 
     @Override

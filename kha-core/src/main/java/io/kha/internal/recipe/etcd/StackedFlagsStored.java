@@ -49,7 +49,7 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
         JsonNode after = stored.deepCopy();
         Stream.of(patch, after).forEach(object -> object.withObject("/data").put(KEY, changed.get()));
         return Decision.change(
-                "the ConfigMap has other flags of etcd",
+                "the ConfigMap has different etcd flags",
                 new Op.Api(
                         "set etcd's flags in the ConfigMap kubeadm-config",
                         "PATCH",

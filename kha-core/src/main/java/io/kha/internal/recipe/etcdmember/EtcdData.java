@@ -81,9 +81,10 @@ public final class EtcdData {
         var folder = fleet.cluster().etcd().dataDir();
         return new Decision.Refused(
                 seen.host().name(),
-                "the host has no etcd data in " + folder + ", although it has had some, so its member does not start",
-                "if a disk belongs there, mount it; the member then starts by itself. Check too that the definition has the right dataDir. If the data is lost, "
-                        + afterLoss(seen, fleet));
+                "the host has no etcd data in " + folder
+                            + ", although it had data before, so its member does not start",
+                "if a disk belongs there, mount it. The member then starts by itself. Check too that the definition has the right dataDir. If the data is lost, "
+                            + afterLoss(seen, fleet));
     }
 
     /** Refuses the data of another cluster, as on a disk that was attached to the wrong host. */
@@ -96,7 +97,7 @@ public final class EtcdData {
                                 seen.host().name(),
                                 "the etcd data in " + cluster.etcd().dataDir() + " belongs to another cluster (" + data
                                         + ")",
-                                "unmount that disk; mount this cluster's own disk in its place if there is one, and restart the host"))
+                                "unmount that disk. Mount this cluster's own disk in its place if there is one, and restart the host"))
                 : Optional.empty();
     }
 
@@ -108,13 +109,14 @@ public final class EtcdData {
                         !host.equals(seen.host()) && (!fleet.answers(host) || isWhole(fleet.seen(host), cluster)))
                 .toList();
         if (others.isEmpty()) {
-            return "restore a backup by " + Remedy.RESTORE.in(fleet) + "; " + Remedy.SNAPSHOTS.in(fleet)
-                    + " lists what the masters have kept. Without any, only a new cluster is left, after "
-                    + Remedy.RESET.in(fleet);
+            return "restore a backup with " + Remedy.RESTORE.in(fleet) + ". " + Remedy.SNAPSHOTS.in(fleet)
+                            + " lists the snapshots on the masters. Without a backup or snapshot, you can only build a new cluster, after "
+                            + Remedy.RESET.in(fleet);
         }
         return EtcdMember.healthyAmong(others, fleet).size()
                         > cluster.etcdMembers().size() / 2
-                ? "the other members have it: " + new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement()
+                ? "the other members have a copy: "
+                            + new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement()
                 : "etcd has no quorum: " + SurvivingMembers.remedy(fleet);
     }
 

@@ -36,7 +36,7 @@ public final class EtcdImage {
     private static final Map<String, Integer> MINIMUM_PATCHES = Map.of("3.5", 32, "3.6", 11);
 
     /** The same limits for messages. */
-    static final String PATCH_RULES = "3.6 follows 3.5.32 or later, 3.7 follows 3.6.11 or later";
+    static final String PATCH_RULES = "3.6 needs data of 3.5.32 or later, and 3.7 needs data of 3.6.11 or later";
 
     private EtcdImage() {}
 
@@ -90,7 +90,7 @@ public final class EtcdImage {
             return Optional.of(Decision.refused(
                     host.name(),
                     has
-                            + "; the new tag must show the same or the next minor version, because others cannot use the data",
+                            + ". The new tag must show the same or the next minor version, because other versions cannot use the data",
                     "keep the current image, or use one whose tag has the same or the next minor version: "
                             + Remedy.ETCD_IMAGE.in(wording, EXAMPLE)));
         }

@@ -13,18 +13,18 @@ public record EtcdInstructions(EtcdMember member) {
 
     /** What to do about a database that has reached its quota. */
     public static final String FULL =
-            "apply a plan: it compacts etcd, defragments one member after the other, and lifts the alarm;"
-                    + " if the data is too large for that, the apply names a larger quota";
+            "apply a plan, which compacts etcd, defragments one member at a time, and disarms the alarm. If the data is still too large, the apply suggests a larger quota";
 
     /** Has kha replace this member by an empty one, which gets its data from the others. */
     public String replacement() {
         if (member.cluster().etcd().isStacked()) {
-            return "on " + member.host() + " run `"
-                    + Release.of(member.cluster()).reset() + "; rm -rf " + Words.quote(List.of(member.data())) + " "
-                    + Notes.ETCD_FORMED + "`, and apply a plan: the master joins anew";
+            return "on " + member.host() + " run `" + Release.of(member.cluster()).reset() + "; rm -rf "
+                            + Words.quote(List.of(member.data())) + " " + Notes.ETCD_FORMED
+                            + "`, and apply a plan: the master joins again";
         }
         return "on " + member.host() + " run `" + member.stopping() + "; rm -rf " + member.data() + " "
-                + EtcdUnit.ENVIRONMENT + " " + Notes.ETCD_FORMED + "`, and apply a plan: the member joins anew";
+                            + EtcdUnit.ENVIRONMENT + " " + Notes.ETCD_FORMED
+                            + "`, and apply a plan: the member joins again";
     }
 
     /** What to do about members that the definition does not have. */
@@ -35,7 +35,7 @@ public record EtcdInstructions(EtcdMember member) {
 
     /** What to do about a host that the definition keeps, but without a role that it has in the cluster. */
     public static String otherRole(Cluster cluster) {
-        return "a host cannot give up only one of its roles: keep the role; or first apply a definition that has the host only in "
-                + Remedy.LEAVING.in(cluster) + ", and then add it again";
+        return "keep the role, because a host cannot give up only one of its roles; or first apply a definition that has the host only in "
+                            + Remedy.LEAVING.in(cluster) + ", and then add it again";
     }
 }

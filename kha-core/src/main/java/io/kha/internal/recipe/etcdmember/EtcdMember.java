@@ -293,16 +293,16 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         if (!strangers.isEmpty() && membership(seen).forgotten(cluster).isEmpty()) {
             return Optional.of(Decision.refused(
                     "etcd",
-                    "a member of etcd restarts only when these have left: " + strangers.values(),
+                    "an etcd member cannot restart until these hosts have left: " + strangers.values(),
                     "apply " + Remedy.NEW_PLAN.in(cluster)
-                            + " with the change of hosts alone, and other edits afterwards"));
+                            + " with only the hosts changed, and make other edits afterwards"));
         }
         return strangers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Decision.refused(
                         host.name(),
                         "etcd has members that are not in the definition: " + strangers.values()
-                                + "; they count for the quorum, which this change could break",
+                            + ". They count for the quorum, which this change could break",
                         membership(seen).wayOut(cluster, EtcdInstructions.strangers(cluster))));
     }
 
@@ -314,7 +314,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         "the other etcd members expect this member at " + urls + ", but the definition says "
                                 + EtcdMembership.peer(host, cluster),
                         "restore the old address and " + Remedy.ETCD_PEER_PORT.in(cluster)
-                                + "; kha does not move etcd members"));
+                            + ". kha does not move etcd members"));
     }
 
     /** Waits until the member answers. A learner does so once it has got etcd's data, which may take minutes. */

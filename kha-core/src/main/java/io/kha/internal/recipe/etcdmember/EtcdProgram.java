@@ -41,7 +41,7 @@ public final class EtcdProgram extends NamedStep {
     private static final Pattern CANDIDATE = Pattern.compile("(?m)^ *Candidate: (?:\\d+:)?(\\d\\S*)");
 
     public EtcdProgram() {
-        super(StepId.ETCD_PROGRAM, "etcd's programs are installed");
+        super(StepId.ETCD_PROGRAM, "the etcd binaries are installed");
     }
 
     /** The path of a program, which depends on whether kha sends it. */
@@ -136,7 +136,7 @@ public final class EtcdProgram extends NamedStep {
         }
         var away = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         if (!away.isEmpty()) { // the restart would be postponed, and any reboot would upgrade one member
-            return Repairs.refusal("another etcd needs all members", away, fleet.cluster());
+            return Repairs.refusal("a change of the etcd binaries needs all members", away, fleet.cluster());
         }
         var now = PlannedFleet.advisory(fleet).seen(seen.host());
         boolean placed = NeededOps.file(now, NextEtcdSent.PATH, "0755", next).isEmpty();
@@ -172,7 +172,8 @@ public final class EtcdProgram extends NamedStep {
                     seen.host().name(),
                     "the host has no etcd, and the repositories of "
                             + distribution.ids().get(0) + " have none",
-                    "send etcd: " + Remedy.ETCD_PROGRAMS.in(fleet) + orAnImage(fleet.cluster()));
+                    "provide the etcd binaries: " + Remedy.ETCD_PROGRAMS.in(fleet)
+                            + orAnImage(fleet.cluster()));
         }
         var version = version(seen, fleet);
         var newer = newer(version, fleet.cluster());
@@ -182,16 +183,16 @@ public final class EtcdProgram extends NamedStep {
                     "etcd " + version + (packages.contains("etcd-server") ? " from the host's distribution" : "")
                             + " is too old for Kubernetes " + fleet.cluster().kubernetes()
                             + ", which needs " + newer.get() + " or later",
-                    "send a newer etcd: " + Remedy.ETCD_PROGRAMS.in(fleet) + orAnImage(fleet.cluster()));
+                    "provide a newer etcd: " + Remedy.ETCD_PROGRAMS.in(fleet) + orAnImage(fleet.cluster()));
         }
         if (replacesEtcd(seen, fleet)) {
             if (!sent(fleet.inventory(), "etcd")) {
                 return Decision.refused(
                         seen.host().name(),
-                        "the host has etcd data, and kha would install the distribution's etcd for it; only the same or the next minor version can use the data",
-                        "send the etcd that the members have, or a newer one (" + EtcdImage.PATCH_RULES
-                                + "): " + Remedy.ETCD_PROGRAMS.in(fleet)
-                                + (Artifacts.existFor(fleet.cluster().kubernetes())
+                        "the host has etcd data, and kha would install the distribution's etcd for it. Only the same or the next minor version can use the data",
+                        "provide the etcd version that the members have, or a newer one ("
+                            + EtcdImage.PATCH_RULES + "): " + Remedy.ETCD_PROGRAMS.in(fleet)
+                            + (Artifacts.existFor(fleet.cluster().kubernetes())
                                         ? "; or let kha download it: `downloads: {}`"
                                         : ""));
             }

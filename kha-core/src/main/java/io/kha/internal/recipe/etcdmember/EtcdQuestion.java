@@ -35,7 +35,7 @@ public record EtcdQuestion(Cluster cluster, List<String> place, List<String> pro
             "(?m)^((?:flag provided but|invalid (?:boolean )?value ).*)"
                     + "|error verifying flags, (.*)\\. See |failed to verify flags.*?\"error\": ?\"((?:[^\"\\\\]++|\\\\.)*+)");
 
-    private static final String REMEDY = "correct etcd's extraArgs; `etcd --help` of that version lists its flags";
+    private static final String REMEDY = "correct etcd's extraArgs. `etcd --help` of that version lists its flags";
 
     /** For a program that the host starts by these words. */
     public static EtcdQuestion ofProgram(Cluster cluster, List<String> program) {

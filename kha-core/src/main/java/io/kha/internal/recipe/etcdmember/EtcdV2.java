@@ -37,7 +37,7 @@ public final class EtcdV2 {
                             Decision.refused(
                                     seen.host().name(),
                                     "the member has data of etcd's API v2, such as that of a flanneld before 0.18, and etcd 3.6 does not start with it",
-                                    "if nothing needs that data, make a backup and restore it with the current etcd, which leaves the v2 data behind; then upgrade"))
+                                    "if nothing needs that data, make a backup and restore it with the current etcd, which leaves the v2 data behind. Then upgrade"))
                     : Optional.empty();
         }
         return found.contains("requests") && !found.contains("snapshot 3.6.0")

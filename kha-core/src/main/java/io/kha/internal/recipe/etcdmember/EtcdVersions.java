@@ -85,9 +85,9 @@ public final class EtcdVersions {
         if (old.isEmpty() || next.isEmpty()) {
             return Optional.of(Decision.refused(
                     seen.host().name(),
-                    "the member's etcd or " + program + " does not tell its version: "
+                    "the member's etcd or " + program + " does not report its version: "
                             + answer.err().strip(),
-                    "make sure that both programs run on this host"));
+                    "make sure that both binaries run on this host"));
         }
         return refusal(seen, fleet, old.get(), new Semver(next.get().group(1)));
     }
@@ -106,7 +106,7 @@ public final class EtcdVersions {
         return OldestEtcd.of(fleet.cluster().kubernetes())
                 .filter(next::isLowerThan)
                 .map(oldest -> Decision.refused(
-                        host, "etcd " + next + " is too old for this Kubernetes", "give etcd " + oldest + " or later"))
+                        host, "etcd " + next + " is too old for this Kubernetes", "use etcd " + oldest + " or later"))
                 .or(() -> remedy(old, next, member.group(1).equals("stopped"))
                         .map(remedy ->
                                 Decision.refused(host, "etcd " + next + " cannot use the data of etcd " + old, remedy)))
@@ -122,8 +122,8 @@ public final class EtcdVersions {
 
     private static Optional<String> remedy(Semver old, Semver next, boolean stopped) {
         if (!EtcdImage.follows(old, next, stopped)) {
-            return Optional.of("give etcd " + old.getMajor() + "." + old.getMinor() + " or " + old.getMajor() + "."
-                    + (old.getMinor() + 1));
+            return Optional.of("use etcd " + old.getMajor() + "." + old.getMinor() + " or " + old.getMajor() + "."
+                            + (old.getMinor() + 1));
         }
         return EtcdImage.needed(old)
                 .filter(any -> next.getMinor() > old.getMinor())

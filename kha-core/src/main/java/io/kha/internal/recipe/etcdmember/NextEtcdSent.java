@@ -16,7 +16,7 @@ public final class NextEtcdSent extends NamedStep {
     static final String PATH = EtcdProgram.path("etcd", true) + ".new";
 
     public NextEtcdSent() {
-        super(StepId.ETCD_NEXT_PROGRAM, "another etcd is on the host, to be checked before it gets the data");
+        super(StepId.ETCD_NEXT_PROGRAM, "the new etcd binary is on the host, to be checked before it runs with the data");
     }
 
     @Override
@@ -29,6 +29,6 @@ public final class NextEtcdSent extends NamedStep {
         var next = Machine.files(seen, fleet.inventory()).programs().get("etcd");
         return next == null || !EtcdProgram.replacesEtcd(seen, fleet)
                 ? Decision.satisfied()
-                : Decision.of("the member has another etcd", NeededOps.file(seen, PATH, "0755", next));
+                : Decision.of("the member runs a different etcd binary", NeededOps.file(seen, PATH, "0755", next));
     }
 }

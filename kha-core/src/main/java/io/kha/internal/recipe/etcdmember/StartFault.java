@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param byHand the way out that needs no plan
  */
 public record StartFault(Rank rank, String what, String byHand, Cure cure) {
-    public static final String FREE_SPACE = "free space there; `du -xh FOLDER | sort -h | tail` shows what takes it";
+    public static final String FREE_SPACE = "free space there. `du -xh DIRECTORY | sort -h | tail` shows what uses the space";
 
     /** etcd allocates its log in files of this size. */
     private static final int WAL_MIB = 64;
@@ -169,7 +169,7 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
         }
         return seen.get(StackedEtcd.MANIFEST).exists()
                 ? Known.orEmpty(() -> ContainerdPlaced.damagedRunc(seen))
-                        .map(what -> new StartFault(Rank.RUNTIME, what, "put a working runc there", Cure.APPLY))
+                        .map(what -> new StartFault(Rank.RUNTIME, what, "install a working runc there", Cure.APPLY))
                         .or(() -> ofNode(seen, cluster))
                 : Optional.of(new StartFault(
                         Rank.SETTING,
@@ -188,7 +188,7 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
                         .map(why -> new StartFault(
                                 Rank.COMPONENT,
                                 "etcd exits: " + why,
-                                "fix that error; " + Remedy.DIAGNOSE.in(cluster) + " collects the whole log",
+                                "fix that error. " + Remedy.DIAGNOSE.in(cluster) + " collects the whole log",
                                 NOT_THE_DATA.matcher(why).find() ? Cure.BY_HAND : Cure.UNKNOWN)));
     }
 }

@@ -93,8 +93,8 @@ public final class SurvivingMembers {
     public static String recovery(Fleet fleet) {
         var survivors = of(fleet);
         if (survivors.isEmpty()) {
-            return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot of "
-                    + Remedy.SNAPSHOTS.in(fleet);
+            return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot that "
+                            + Remedy.SNAPSHOTS.in(fleet) + " lists";
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());
@@ -106,9 +106,10 @@ public final class SurvivingMembers {
                 + ". If not, save the data of the surviving member "
                 + survivors.get(0) + " with " + Remedy.BACKUP_FROM.in(fleet, survivors.get(0))
                 + (survivors.size() > 1
-                        ? ", which tells if one of " + survivors.subList(1, survivors.size()) + " has newer data"
+                        ? ", which reports whether one of " + survivors.subList(1, survivors.size())
+                            + " has newer data"
                         : "")
-                + (silent.isEmpty() ? "" : ", " + Remedy.FORGET.in(fleet, silent) + " or put bare hosts in their place")
+                + (silent.isEmpty() ? "" : ", " + Remedy.FORGET.in(fleet, silent) + " or put clean hosts in their place")
                 + Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), "")
                 + ", then " + Remedy.RESTORE.applied(fleet.cluster())
                 + ". Keep lost hosts switched off";
@@ -168,20 +169,20 @@ public final class SurvivingMembers {
                     ErrorCode.ETCD_PROBLEM,
                     "no backup was made, because " + name
                             + (fleet.answers(named)
-                                    ? " has no log of this cluster's etcd in " + EtcdFolder.path(cluster)
+                                    ? " has no WAL of this cluster's etcd in " + EtcdFolder.path(cluster)
                                     : " does not answer")
                             + ": "
-                            + best.map(other -> "take the surviving member " + other.getKey() + ", with "
-                                            + Remedy.BACKUP_FROM.in(fleet, other.getKey()))
+                            + best.map(other -> "back up from the surviving member " + other.getKey() + ", with "
+                            + Remedy.BACKUP_FROM.in(fleet, other.getKey()))
                                     .orElse("bring back a member with its data, or restore a backup"));
         }
         if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
             var newer = best.get().getKey();
             throw ErrorCode.UNSAFE_CHANGE.exception(
                     "no backup was made, because the surviving member " + newer + " has newer data than "
-                            + name + ": call " + Remedy.BACKUP_FROM.in(fleet, newer)
-                            + ". If that data turns out to be damaged, move "
-                            + EtcdFolder.path(cluster) + " aside on " + newer + ", and take " + name);
+                            + name + ": use " + Remedy.BACKUP_FROM.in(fleet, newer)
+                            + ". If that data turns out to be damaged, move " + EtcdFolder.path(cluster)
+                            + " aside on " + newer + ", and back up from " + name);
         }
         return named;
     }

@@ -26,7 +26,7 @@ public final class CertificatesLinked extends FixedReadsStep implements Maintena
     public CertificatesLinked() {
         super(
                 StepId.PKI_LINKED,
-                "the usual folder of certificates leads to the cluster's",
+                "the default certificate directory links to the cluster's certificatesDir",
                 List.of(USUAL, Roles.KUBELET));
     }
 
@@ -44,9 +44,9 @@ public final class CertificatesLinked extends FixedReadsStep implements Maintena
         if (usual.exists()) {
             return Decision.refused(
                     seen.host().name(),
-                    USUAL.path() + " is no link to the definition's certificatesDir " + folder,
+                    USUAL.path() + " is not a link to the definition's certificatesDir " + folder,
                     seen.get(Roles.KUBELET).exists()
-                            ? "remove certificatesDir from the definition; a running cluster can only give it up"
+                            ? "remove certificatesDir from the definition, because it cannot be added or changed in a running cluster"
                             : "remove " + USUAL.path() + " from the host, if nobody needs it");
         }
         var link = new FileState(FileState.Kind.LINK, "0777", NeededOps.ROOT, 0, folder, null, null);

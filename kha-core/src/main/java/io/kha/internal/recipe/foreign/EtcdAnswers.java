@@ -102,7 +102,7 @@ record EtcdAnswers(Map<String, Data> data, Map<String, String> silent) {
                 try {
                     data.put(url, data(Base64.getDecoder().decode(words.get()[2])));
                 } catch (IllegalArgumentException e) {
-                    silent.put(url, "the answer is not etcd's: " + e.getMessage());
+                    silent.put(url, "the response does not come from etcd: " + e.getMessage());
                 }
             }
         }

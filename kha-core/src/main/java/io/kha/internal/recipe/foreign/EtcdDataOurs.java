@@ -31,7 +31,7 @@ public final class EtcdDataOurs extends NamedStep {
     private static final String WHERE = "etcd.existing";
 
     public EtcdDataOurs() {
-        super(StepId.EXISTING_ETCD_DATA, "etcd answers, and has no other data than the cluster's");
+        super(StepId.EXISTING_ETCD_DATA, "etcd answers, and holds no data of another cluster");
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class EtcdDataOurs extends NamedStep {
         }
         var answers = EtcdAnswers.of(seen, cluster);
         if (answers.data().isEmpty()) {
-            return Decision.refused(seen.host().name(), "no member of etcd answers: " + answers.failures(), REACH);
+            return Decision.refused(seen.host().name(), "no etcd member answers: " + answers.failures(), REACH);
         }
         return refusal(answers, now).map(Decision.class::cast).orElseGet(Decision::satisfied);
     }
@@ -63,7 +63,7 @@ public final class EtcdDataOurs extends NamedStep {
 
     private static Decision later(Fleet fleet) {
         return Decision.change(
-                "the master can ask etcd only when it has its files and curl",
+                "the master cannot query etcd until curl and the etcd credentials are installed",
                 EtcdAnswers.await("a member of etcd answers", fleet.cluster(), ""));
     }
 
@@ -76,7 +76,8 @@ public final class EtcdDataOurs extends NamedStep {
                         .count()
                 > 1) {
             return refused(
-                    "the endpoints " + String.join(", ", answers.data().keySet()) + " are members of different etcds",
+                    "the endpoints " + String.join(", ", answers.data().keySet())
+                            + " are members of different etcd clusters",
                     "name only the members of the etcd that has the cluster's data");
         }
         var data = answers.data().values().iterator().next();
@@ -105,8 +106,8 @@ public final class EtcdDataOurs extends NamedStep {
                 "etcd has " + data.keys() + " keys of another cluster in " + prefix,
                 exists
                         ? "name the etcd that has this cluster's data"
-                        : "name another etcd, or give the apiserver the flag etcd-prefix with a path of its own; or, if nobody needs that cluster any more, run `etcdctl del --prefix "
-                                + Words.quote(prefix) + "`");
+                        : "name another etcd, or give the apiserver the flag etcd-prefix with an unused path; or, if nobody needs that cluster any more, run `etcdctl del --prefix "
+                            + Words.quote(prefix) + "`");
     }
 
     private static boolean isBegun(Seen master) {

@@ -89,7 +89,8 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                         "etcd.existing",
                         "the definition has no credentials for etcd, and no master that answers has "
                                 + String.join(", ", paths),
-                        "give them: " + Remedy.ETCD_CREDENTIALS.in(fleet) + "; or put the files on one master");
+                        "provide the credentials: " + Remedy.ETCD_CREDENTIALS.in(fleet)
+                            + "; or put the files on one master");
             }
             // A certificate comes together with its key.
             int first = seen.file(paths.get(0)).exists() ? 1 : 0;
@@ -153,7 +154,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                 && Collections.disjoint(former, KubeadmDocuments.etcdEndpoints(cluster))) {
             return Decision.refused(
                     "etcd.existing",
-                    "the definition has other credentials together with none of the members that the apiservers use now",
+                    "the definition changes the etcd credentials and replaces all etcd endpoints at the same time",
                     "apply the endpoints and the credentials one after the other; if no credentials suit both, replace "
                             + String.join(", ", paths(cluster))
                             + " on every master yourself, and apply the endpoints without credentials");

@@ -27,9 +27,9 @@ public final class ExistingEtcdLimits {
     /** Fails for an existing etcd, which may hold more than this cluster. */
     public static void requireOwnEtcd(Cluster cluster) {
         if (cluster.etcd().existing().isPresent()) {
-            throw ErrorCode.UNSUPPORTED.exception("kha neither backs up nor restores an existing etcd, which "
-                    + cluster.name() + " has: use etcd's own snapshots, and keep a copy of " + PkiFiles.FOLDER
-                    + " of one master");
+            throw ErrorCode.UNSUPPORTED.exception("kha neither backs up nor restores an existing etcd, which " + cluster.name()
+                            + " uses. Take snapshots with etcdctl, and keep a copy of " + PkiFiles.FOLDER
+                            + " from one master");
         }
     }
 
@@ -60,7 +60,7 @@ public final class ExistingEtcdLimits {
         if (Trait.DESTROYS_CLUSTER.isAmong(steps)) {
             return List.of(Problem.warning(
                     WHERE,
-                    "the cluster's data stays in etcd, with its Secrets, and kha founds no new cluster over it",
+                    "the cluster's data stays in etcd, with its Secrets, and kha refuses to create a new cluster on top of it",
                     "after the reset, run `etcdctl del --prefix " + Words.quote(EtcdAnswers.prefix(cluster)) + "`"));
         }
         return StepId.UPGRADE_CONTROL_PLANE.isAmong(steps)

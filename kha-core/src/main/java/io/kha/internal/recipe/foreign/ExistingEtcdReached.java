@@ -32,7 +32,7 @@ public final class ExistingEtcdReached extends NamedCheck implements NeedsContro
             if (!answers.silent().isEmpty()) {
                 findings.add(error(
                         master.name(),
-                        "these members of etcd do not answer: " + answers.failures(),
+                        "these etcd members do not answer: " + answers.failures(),
                         EtcdDataOurs.REACH));
             }
             if (!answers.data().isEmpty()) {

@@ -29,7 +29,7 @@ public final class OtherInstallers {
         if (!moved.isEmpty()) {
             problems.add(Problem.error(
                     "programs",
-                    "kha would install Kubernetes' programs in /usr/bin, but another installer's unit starts the kubelet on "
+                    "kha would install the Kubernetes binaries in /usr/bin, but another installer's unit starts the kubelet on "
                             + moved,
                     "keep " + Remedy.PROGRAMS_PRESENT.in(fleet) + "; or first " + NodeFiles.HAND_OVER));
         }
@@ -37,7 +37,8 @@ public final class OtherInstallers {
         if (!deaf.isEmpty()) {
             problems.add(Problem.error(
                     "kubeadm",
-                    "the plan gives kubelets new settings, but these are started without kubeadm's: " + deaf,
+                    "the plan gives kubelets new settings, but these kubelets do not read kubeadm's configuration: "
+                            + deaf,
                     "first " + NodeFiles.HAND_OVER));
         }
         if (EndpointReached.isForeignProxy(fleet.cluster())) {
@@ -67,8 +68,8 @@ public final class OtherInstallers {
         if (Trait.DELETES_NODES.isAmong(steps)) {
             problems.add(Problem.warning(
                     "endpoint",
-                    endpoint + ", so a master that goes stays in the proxies' lists",
-                    "take such a master out of their configuration"));
+                    endpoint + ", so a removed master stays in the proxies' lists",
+                    "remove such a master from the proxies' configuration yourself"));
         }
     }
 

@@ -24,7 +24,7 @@ public final class HardeningUndone extends FixedReadsStep implements Maintenance
     public HardeningUndone() {
         super(
                 StepId.HARDENING_UNDONE,
-                "the host has no hardening that the definition lacks",
+                "hardening that was removed from the definition is reverted",
                 List.of(HostHardened.NOTE, Read.file(HardenedFiles.DROP_IN)));
     }
 

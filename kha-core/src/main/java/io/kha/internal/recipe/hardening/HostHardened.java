@@ -38,7 +38,7 @@ public final class HostHardened extends NamedStep implements Reviewer {
     private static final Read.Command USER = Read.command("getent", "passwd", EtcdUser.NAME);
 
     public HostHardened() {
-        super(StepId.HARDENING_HOST, "the host has the modes, owners and users of the benchmark");
+        super(StepId.HARDENING_HOST, "file permissions, owners and users follow the CIS benchmark");
     }
 
     public static List<Host> hosts(Cluster cluster) {

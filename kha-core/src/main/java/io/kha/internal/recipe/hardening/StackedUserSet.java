@@ -43,7 +43,7 @@ public final class StackedUserSet extends FixedReadsStep implements MaintenanceS
     public StackedUserSet() {
         super(
                 StepId.HARDENING_STACKED,
-                "the member of etcd runs as its user",
+                "the etcd member runs as the configured user",
                 Lists.with(Roles.reads(), StackedEtcd.MANIFEST, Apiservers.MANIFEST, UNFINISHED.read()));
     }
 
@@ -68,7 +68,7 @@ public final class StackedUserSet extends FixedReadsStep implements MaintenanceS
         if (!has && StaticPod.of(seen, "etcd").spec().findValue("runAsUser") != null && wanted) {
             return Decision.refused(
                     seen.host().name(),
-                    "etcd's manifest has a runAsUser that is not kha's",
+                    "etcd's manifest has a runAsUser that kha did not set",
                     "remove runAsUser, runAsGroup and supplementalGroups from " + StackedEtcd.MANIFEST.path()
                             + ", one master at a time");
         }

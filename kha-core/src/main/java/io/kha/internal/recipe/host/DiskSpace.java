@@ -84,7 +84,8 @@ final class DiskSpace {
         return Where.isNode(cluster, seen.host()) && images.freeMib() < NEW_NODE_MIB
                 ? Optional.of(Decision.refused(
                         seen.host().name(),
-                        images.free() + ", but a new node needs " + NEW_NODE_MIB + " for its images and programs",
+                        images.free() + ", but a new node needs " + NEW_NODE_MIB
+                            + " for its images and binaries",
                         "enlarge the file system or free space, so that " + ADVISED_MIB / 1024 + " GiB are free"))
                 : full(seen, disks).stream().findFirst();
     }
@@ -104,7 +105,7 @@ final class DiskSpace {
                 images.free() + ", where the node keeps its images"
                         + (evicts
                                 ? ", and the kubelet evicts pods once less than " + EVICTS_BELOW_PERCENT + "% are free"
-                                : ", which leaves little for those of your pods and of upgrades"),
+                                : ", which leaves little space for the images of your pods and of upgrades"),
                 "enlarge the file system or free space, so that " + (wanted + 1023) / 1024 + " GiB are free"));
     }
 

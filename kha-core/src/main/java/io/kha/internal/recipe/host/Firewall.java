@@ -210,7 +210,7 @@ public final class Firewall extends NamedStep {
                                 .distinct()
                                 .collect(Collectors.joining(", "))
                         + (seen.get(Roles.KUBELET).exists()
-                                ? "; stopping empties iptables, so the node's services may not answer for half a minute"
+                                ? "; stopping a firewall flushes iptables, so the node's services may not answer for half a minute"
                                 : ""),
                 ops);
     }

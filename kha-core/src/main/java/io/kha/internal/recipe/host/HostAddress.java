@@ -87,7 +87,7 @@ public final class HostAddress extends NamedStep {
                 host.name(),
                 "the host does not have its second address " + second + "; found in that family: "
                         + (others.isEmpty() ? "none" : String.join(", ", others)),
-                "give the host this address, or name one of its own in dualStack");
+                "give the host this address, or put an address that the host has in dualStack");
     }
 
     /** etcd would tell too, but not where the master had its only member. */

@@ -77,17 +77,18 @@ public final class HostClaim extends NamedStep {
                         || seen.file(Roles.ADMIN.path()).exists())) {
             return Decision.refused(
                     seen.host().name(),
-                    "the host belongs to a Kubernetes cluster that kha did not make",
-                    "use another host; or plan with the definition that " + Remedy.ADOPT.in(fleet)
-                            + " reads; or, to destroy everything on this one, etcd's data too, run `kubeadm reset`"
+                    "the host belongs to a Kubernetes cluster that kha did not build",
+                    "use another host; or adopt that cluster, with the definition that "
+                            + Remedy.ADOPT.in(fleet)
+                            + " generates; or, to destroy everything on this host, including etcd's data, run `kubeadm reset`"
                             + (member ? " and remove etcd's data in " + data : ""));
         }
         if (member && foreign(seen, fleet, mark.isFile())) {
             return Decision.refused(
                     seen.host().name(),
                     "the host has etcd data in " + data + " that may belong to another cluster",
-                    "give etcd another folder: " + Remedy.ETCD_DATA.in(fleet) + "; or, if nobody needs the data,"
-                            + " remove what is in " + data);
+                    "give etcd another directory: " + Remedy.ETCD_DATA.in(fleet)
+                            + "; or, if nobody needs the data, remove what is in " + data);
         }
         var leftovers = Leftovers.refusal(seen, fleet, mark.isFile());
         if (leftovers.isPresent()) {

@@ -45,7 +45,7 @@ public final class HostFacts extends NamedStep implements Reviewer {
     private static final int SKEW_SECONDS = 60;
 
     public HostFacts() {
-        super(StepId.HOST_FACTS, "the host is fit for a cluster");
+        super(StepId.HOST_FACTS, "the host meets the requirements");
     }
 
     @Override
@@ -160,8 +160,8 @@ public final class HostFacts extends NamedStep implements Reviewer {
         }
         return Optional.of(Decision.refused(
                 seen.host().name(),
-                "the host's clock is " + Math.max(ahead, behind) + " s " + (ahead > behind ? "ahead of" : "behind")
-                        + " the controller's clock",
+                "the host's clock is " + Math.max(ahead, behind) + " s "
+                            + (ahead > behind ? "ahead of" : "behind") + " the clock of the machine that runs kha",
                 "synchronise both clocks with a time server"));
     }
 

@@ -90,15 +90,14 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
         if (!folders.isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
-                    "system.files has the path of a folder: " + String.join(", ", folders),
+                    "system.files has the path of a directory: " + String.join(", ", folders),
                     "end the path with the name of the file");
         }
         if (!foreign.isEmpty()) {
             return Decision.refused(
                     seen.host().name(),
-                    "kha would replace what it has not written: " + String.join(", ", foreign),
-                    "choose another path in system.files, such as that of a drop-in; or apply the host's own content first, which kha then keeps"
-                            + " and gives back; or, if nothing needs it, move that away on the host");
+                    "kha would replace files that it did not write: " + String.join(", ", foreign),
+                    "choose another path in system.files, such as a drop-in file; or first apply the file with its current content, which kha then saves and later restores; or move the file away on the host, if nothing needs it");
         }
         var later = later(seen.host(), fleet);
         var own = own(seen, fleet.cluster());

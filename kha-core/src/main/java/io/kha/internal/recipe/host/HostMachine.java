@@ -61,8 +61,8 @@ final class HostMachine {
                 "the host is " + machine + ", but " + first.getKey() + " is for " + first.getValue()
                         + (others.size() > 1 ? " (and " + (others.size() - 1) + " more)" : ""),
                 first.getKey().startsWith(IMAGE)
-                        ? "give images for " + machine
-                        : "give programs for " + machine + placeholder(machine)));
+                        ? "provide images for " + machine
+                        : "provide binaries for " + machine + placeholder(machine)));
     }
 
     /** A processor's architecture, if the definition has a bundle that was written without it. */
@@ -81,7 +81,7 @@ final class HostMachine {
         return Stream.of(Architecture.values())
                 .filter(each -> each.machine().equals(machine))
                 .map(each -> "; for hosts of several architectures, write " + Architecture.PLACEHOLDER
-                        + " in the path where this one has " + each)
+                            + " in the path where it now has " + each)
                 .findFirst()
                 .orElse("");
     }

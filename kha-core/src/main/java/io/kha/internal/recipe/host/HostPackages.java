@@ -97,7 +97,7 @@ public final class HostPackages extends NamedStep {
             return Decision.refused(
                     seen.host().name(),
                     "the host runs " + distribution.ids().get(0) + " " + distribution.version()
-                            + ", whose systemd 219 lacks what kha uses",
+                            + ", whose systemd 219 lacks features that kha needs",
                     "use a host with release 8 or later of the RHEL family");
         }
         if (!missing.isEmpty() && !distribution.unsupported().isEmpty()) {

@@ -40,7 +40,7 @@ public final class NetworkManager extends NamedStep {
             """.formatted(Keepalived.CONFIG, Keepalived.UNIT);
 
     public NetworkManager() {
-        super(StepId.HOST_NETWORK_MANAGER, "NetworkManager leaves the pods' links and the VIP alone");
+        super(StepId.HOST_NETWORK_MANAGER, "NetworkManager ignores the pod network's interfaces and the VIP");
     }
 
     @Override
@@ -71,6 +71,6 @@ public final class NetworkManager extends NamedStep {
             ops.addAll(NeededOps.file(seen, Names.NETWORK_MANAGER_HOOK, "0755", Content.of(KEEPALIVED_AGAIN)));
         }
         CLOUD.forEach(name -> ops.addAll(NeededOps.off(seen, name)));
-        return Decision.of("NetworkManager would change the pods' links or remove the VIP", ops);
+        return Decision.of("NetworkManager would change the pod network's interfaces or remove the VIP", ops);
     }
 }

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 /** Copies those of a new host's own files that other steps replace whole: units and settings with packages' names. */
 public final class OriginalsKept extends NamedStep implements MaintenanceStep {
     public OriginalsKept() {
-        super(StepId.HOST_ORIGINALS, "kha has a copy of the host's own files that it replaces");
+        super(StepId.HOST_ORIGINALS, "the host's original files are saved before kha replaces them");
     }
 
     public static List<Host> hosts(Cluster cluster) {
@@ -63,7 +63,7 @@ public final class OriginalsKept extends NamedStep implements MaintenanceStep {
                         seen.get(file).isFile() && !seen.text(file.path()).contains(UnitFiles.HEAD))
                 .toList();
         return Decision.of(
-                "the host has files of its own that kha replaces",
+                "kha is about to replace files that were already on the host",
                 OriginalFiles.kept(seen, fleet, own, path -> Content.of(seen.text(path))));
     }
 }

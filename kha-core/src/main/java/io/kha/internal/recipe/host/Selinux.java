@@ -148,6 +148,6 @@ public final class Selinux extends NamedStep implements Reviewer {
                             .collect(Collectors.toMap(
                                     name -> Read.text(BOOLEANS + name), n -> Op.Unsettled.UNSETTLED))));
         }
-        return Decision.of("SELinux would refuse the load balancer its ports or connections", ops);
+        return Decision.of("SELinux would block the load balancer's ports or connections", ops);
     }
 }

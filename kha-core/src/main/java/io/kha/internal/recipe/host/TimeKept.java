@@ -26,7 +26,7 @@ public final class TimeKept extends NamedStep {
             CHRONY, "ntpd.service", "ntpsec.service", "openntpd.service", "systemd-timesyncd.service", "ptp4l.service");
 
     public TimeKept() {
-        super(StepId.HOST_TIME, "the host keeps its time");
+        super(StepId.HOST_TIME, "the host's clock is synchronized");
     }
 
     @Override

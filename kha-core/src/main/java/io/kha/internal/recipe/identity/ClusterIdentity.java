@@ -102,6 +102,6 @@ public record ClusterIdentity(List<String> lineage, Set<String> authorities) {
     @Override
     public String toString() {
         return id().map(id -> "identity " + id.substring(0, 8))
-                .orElse("no identity yet, told by its certificate authority");
+                .orElse("no identity yet, recognized by its CA");
     }
 }

@@ -137,7 +137,7 @@ public record History(List<Entry> entries) {
                         "history",
                         "revision " + last.number() + " was applied by kha " + last.build()
                                 + ", which is newer than this kha " + running,
-                        "use that kha or a later one: an older one may roll back its files and settings"))
+                        "use that kha version or a later one, because an older kha may roll back files and settings"))
                 .toList();
     }
 

@@ -34,7 +34,7 @@ public final class HostIdentity extends FixedReadsStep implements MaintenanceSte
         return right
                 ? Decision.satisfied()
                 : Decision.change(
-                        "the host does not have it yet",
+                        "the host is not marked with the cluster's identity yet",
                         NeededOps.written(ClusterIdentity.FILE.path(), "0644", wanted));
     }
 

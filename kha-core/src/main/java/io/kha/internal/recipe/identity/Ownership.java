@@ -136,8 +136,8 @@ public final class Ownership {
         }
         return Optional.of(new Decision.Refused(
                 "masters",
-                "the masters belong to different clusters of the name " + cluster.name() + ": "
-                        + masters.stream()
+                "the masters belong to different clusters named " + cluster.name() + ": "
+                            + masters.stream()
                                 .map(master -> master + " (" + of(master) + ")")
                                 .collect(Collectors.joining(", ")),
                 "the definition may be out of date: take the other cluster's hosts out of it"));
@@ -161,10 +161,9 @@ public final class Ownership {
                 ? Optional.empty()
                 : Optional.of(new Decision.Refused(
                         masters.get(0).name(),
-                        "only " + masters
-                                + " of the definition's masters have a cluster, and that has hosts which the definition lacks: "
-                                + String.join(", ", unknown) + ". It may be another cluster of the name "
-                                + cluster.name(),
+                        "of the definition's masters, only " + masters
+                            + " belong to a cluster, and that cluster has hosts which the definition lacks: "
+                            + String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
                         "if the definition is out of date, take the host out of it. If this is the cluster that you mean, add those hosts to the definition, or name them in "
                                 + Remedy.LEAVING.in(cluster)));
     }
@@ -235,13 +234,12 @@ public final class Ownership {
                                 : Optional.of(
                                         new Decision.Refused(
                                                 host.name(),
-                                                "the host belongs to another cluster of the name " + cluster.name()
-                                                        + " (" + of(host) + ") than the masters (" + ours + ")",
+                                                "the host belongs to another cluster named " + cluster.name() + " (" + of(host)
+                            + ") than the masters (" + ours + ")",
                                                 isLeftOver(host)
                                                         ? "that cluster has no master any more. To reset the host, name it in "
-                                                                + Remedy.LEAVING.in(cluster)
-                                                                + "; afterwards it can join this cluster"
-                                                        : "the definition may be out of date: take the host out of it. To give the host to this cluster, first remove it from the other one, with that cluster's definition; if that cluster no longer exists, install the host anew")));
+                            + Remedy.LEAVING.in(cluster) + ". Afterwards it can join this cluster"
+                                                        : "the definition may be out of date: take the host out of it. To give the host to this cluster, first remove it from the other one, with that cluster's definition; if that cluster no longer exists, reinstall the host")));
     }
 
     private Optional<Decision.Refused> undescribed(Host host) {
@@ -251,8 +249,8 @@ public final class Ownership {
                 .filter(each -> isMaster(each) && !of(each).differsFrom(of(host)))
                 .findFirst();
         var what =
-                "no master of the definition that answers has a cluster, and the host belongs to a cluster of the name "
-                        + cluster.name();
+                "no reachable master in the definition belongs to a cluster, but this host belongs to a cluster named "
+                            + cluster.name();
         if (elsewhere.isPresent()
                 || (!cluster.etcdMembers().contains(host)
                         && fleet.seen(host).file(Notes.ETCD_FORMED).exists())) {
@@ -271,8 +269,8 @@ public final class Ownership {
                         host.name(),
                         what + " with hosts that the definition lacks: " + String.join(", ", unknown),
                         "the definition may be out of date: use that cluster's own definition, or take the host out of this one. If those hosts are gone for good, restore a backup; "
-                                + Remedy.RESET_CLUSTER.in(cluster) + " takes this host only with those in "
-                                + Remedy.LEAVING.in(cluster)));
+                            + Remedy.RESET_CLUSTER.in(cluster) + " resets this host only if those hosts are in "
+                            + Remedy.LEAVING.in(cluster)));
     }
 
     /** Fails unless the masters say which cluster is meant, so that nobody gets the keys of another. */
@@ -321,8 +319,8 @@ public final class Ownership {
                 .filter(unknown -> !unknown.isEmpty())
                 .map(unknown -> Problem.warning(
                         cluster.name(),
-                        "the cluster has hosts that the definition lacks, and these go on running: "
-                                + String.join(", ", unknown),
+                        "the cluster has hosts that the definition lacks, and they keep running: "
+                            + String.join(", ", unknown),
                         "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster)));
     }
 }

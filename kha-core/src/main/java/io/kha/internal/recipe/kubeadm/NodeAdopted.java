@@ -41,7 +41,7 @@ import java.util.List;
  */
 public final class NodeAdopted extends NamedStep implements MaintenanceStep, Reviewer {
     public NodeAdopted() {
-        super(StepId.ADOPT_NODE, "kha keeps the node");
+        super(StepId.ADOPT_NODE, "kha manages the node");
     }
 
     @Override
@@ -89,16 +89,17 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
                 .differsFrom(new Ownership(fleet).of(cluster.masters().get(0)))) {
             return Decision.refused(
                     host.name(),
-                    "the node trusts another certificate authority than "
-                            + cluster.masters().get(0) + ", so it belongs to another cluster",
+                    "the node trusts another CA than " + cluster.masters().get(0)
+                            + ", so it belongs to another cluster",
                     "take the host out of the definition");
         }
         if (!against.isEmpty()) {
             return Decision.refused(
                     host.name(),
-                    "the node was not made by kha, and the definition does not agree with it: "
+                    "the node was not set up by kha, and the definition does not agree with it: "
                             + String.join("; ", against),
-                    "apply the definition that " + Remedy.ADOPT.in(fleet) + " reads, and change it afterwards");
+                    "apply the definition that " + Remedy.ADOPT.in(fleet)
+                            + " generates, and change it afterwards");
         }
         var ops = new ArrayList<>(PoolFieldsPlaced.ops(seen, cluster));
         ops.addAll(new NodeFiles(seen).withPoolFlags(cluster));

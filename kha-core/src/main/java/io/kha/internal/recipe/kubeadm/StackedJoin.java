@@ -20,7 +20,7 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
     private final KubeadmJoin join = KubeadmJoin.master();
 
     public StackedJoin() {
-        super(StepId.KUBEADM_JOIN_STACKED, "the host has a control plane and a member of etcd");
+        super(StepId.KUBEADM_JOIN_STACKED, "the host has a control plane and an etcd member");
     }
 
     @Override

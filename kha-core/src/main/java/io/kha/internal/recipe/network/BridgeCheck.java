@@ -59,7 +59,7 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
 
     private Optional<Finding> mtu(Seen node, int mtu, boolean defined) {
         var name = node.host().name();
-        var lost = (defined ? ", but the definition has " : ", but the network carries ") + mtu
+        var lost = (defined ? ", but the definition has " : ", but the network's MTU is ") + mtu
                 + ", so large packets may be lost";
         return BridgeMtu.configured(node)
                 .filter(has -> has > mtu)
@@ -70,7 +70,7 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
                                         has -> warning(
                                                 name,
                                                 "pods still run with an MTU of " + has + lost,
-                                                "have the node's pods made anew: drain the node and reboot it, or restart their workloads")));
+                                                "recreate the node's pods: drain the node and reboot it, or restart their workloads")));
     }
 
     private Optional<Finding> routes(Seen seen, NodeRoutes wanted, boolean both) {
@@ -87,7 +87,7 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
                 .map(missing -> error(
                         seen.host().name(),
                         "the host has no " + route + " to the pods of " + missing,
-                        "apply a plan; if the routes stay away, `journalctl -u " + PodRoutes.UNIT
-                                + "` on the host says why"));
+                        "apply a plan; if the routes are still missing, `journalctl -u " + PodRoutes.UNIT
+                            + "` on the host says why"));
     }
 }

@@ -77,7 +77,7 @@ final class BridgeMtu {
         int mtu = wanted.orElse(USUAL);
         return configured(node)
                 .filter(old -> old != mtu)
-                .map(old -> "; new pods get an MTU of " + mtu + ", and those that run keep " + old)
+                .map(old -> "; new pods get an MTU of " + mtu + ", and running pods keep " + old)
                 .orElse("");
     }
 

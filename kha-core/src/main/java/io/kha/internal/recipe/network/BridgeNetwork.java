@@ -145,8 +145,8 @@ public final class BridgeNetwork extends NamedStep {
                 return Decision.refused(
                         seen.host().name(),
                         "the pod network " + routes.family().podSubnet() + " has no free subnet for this host",
-                        "define fewer nodes; existing nodes keep their subnets, also with another "
-                                + Remedy.NODE_PREFIX.in(fleet));
+                        "define fewer nodes. Existing nodes keep their subnets even if you change "
+                            + Remedy.NODE_PREFIX.in(fleet));
             }
             own.add(share);
         }

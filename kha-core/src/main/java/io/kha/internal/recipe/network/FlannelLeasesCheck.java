@@ -59,7 +59,7 @@ public final class FlannelLeasesCheck extends NamedCheck implements NeedsControl
             return Symptom.findings(List.of(new Symptom(
                     error(
                             "",
-                            "no member of etcd lists " + LEASES,
+                            "no etcd member lists " + LEASES,
                             "make etcd healthy, then restart flanneld on the nodes"),
                     Sign.NEEDS_QUORUM)));
         }

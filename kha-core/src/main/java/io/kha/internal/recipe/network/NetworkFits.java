@@ -110,7 +110,7 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                         names(named.getValue()),
                         "these masters have the same host name, " + Shown.quoted(named.getKey())
                                 + ", so leases and events will not tell them apart",
-                        "give each new one its own with `hostnamectl set-hostname`"))
+                        "give each new master a unique host name with `hostnamectl set-hostname`"))
                 .toList();
     }
 
@@ -124,7 +124,8 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                 .filter(issuer -> ApiserverProxy.wouldCarry(issuer, cluster))
                 .map(issuer -> Problem.warning(
                         "kubeadm",
-                        "the hosts have a proxy, but apiservers ask the issuer " + issuer.url() + " without it",
+                        "the hosts have a proxy, but apiservers connect to the OIDC issuer " + issuer.url()
+                            + " without it",
                         "set " + Remedy.APISERVER_PROXY.in(cluster)
                                 + "; or, if masters reach the issuer directly, add its name to the proxy's noProxy"))
                 .toList();

@@ -107,7 +107,7 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
         ops.add(ArrivingImages.arrived(cluster, pinned));
         ops.addAll(note);
         return Decision.change(
-                loads.isEmpty() ? "the host has not noted which images are from the archives" : reason, ops);
+                loads.isEmpty() ? "the host has not recorded which images are from the archives" : reason, ops);
     }
 
     @Override

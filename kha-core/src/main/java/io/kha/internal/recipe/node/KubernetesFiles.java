@@ -37,7 +37,7 @@ public final class KubernetesFiles extends NamedStep {
     public static final String UNIT = "/etc/systemd/system/kubelet.service";
 
     public KubernetesFiles() {
-        super(StepId.KUBERNETES_FILES, "Kubernetes' programs are installed");
+        super(StepId.KUBERNETES_FILES, "the Kubernetes binaries are installed");
     }
 
     private static final Read.Command CRICTL = Read.command("crictl", "--version");
@@ -122,7 +122,7 @@ public final class KubernetesFiles extends NamedStep {
                     "the host has no crictl, which kubeadm " + fleet.cluster().kubernetes() + " needs, and "
                             + fleet.cluster().programs() + " has none to send",
                     "install crictl on the host (Debian's package cri-tools), or let kha send it: "
-                            + Remedy.PROGRAMS_FOLDER.in(fleet) + " with a folder that" + " has crictl next to kubeadm");
+                            + Remedy.PROGRAMS_FOLDER.in(fleet) + " with a directory that has crictl next to kubeadm");
         }
         var ops = new ArrayList<Op>();
         places(fleet.inventory()).forEach((name, path) -> {
@@ -142,7 +142,7 @@ public final class KubernetesFiles extends NamedStep {
             ops.add(new Op.Unit("kubelet.service", Op.Unit.Action.RELOAD));
         }
         ops.addAll(NeededOps.enabled(seen, "kubelet.service"));
-        return Decision.of("programs are missing or have another version", ops);
+        return Decision.of("binaries are missing or have another version", ops);
     }
 
     /** Refuses a folder or an archive without a program that the cluster needs. */
@@ -155,7 +155,7 @@ public final class KubernetesFiles extends NamedStep {
                 .map(name -> Decision.refused(
                         "programs",
                         name + " is not in " + (source instanceof Programs.Archive archive ? archive.path() : source),
-                        "give a folder or archive that has this program"));
+                        "provide a directory or archive that contains this binary"));
     }
 
     /** Replaces the host's kubeadm if kha sends another. */

@@ -41,7 +41,7 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
     public static final List<String> ALL = Lists.with(HELD, "kubernetes-cni");
 
     public KubernetesPackages() {
-        super(StepId.KUBERNETES_PACKAGES, "Kubernetes' packages are installed and held");
+        super(StepId.KUBERNETES_PACKAGES, "the Kubernetes packages are installed and held");
     }
 
     @Override

@@ -30,7 +30,7 @@ public final class KubernetesPresent extends NamedStep {
     private static final Read.Unit UNIT = new Read.Unit(Names.KUBELET);
 
     public KubernetesPresent() {
-        super(StepId.KUBERNETES_PRESENT, "Kubernetes' programs are installed");
+        super(StepId.KUBERNETES_PRESENT, "the Kubernetes binaries are installed");
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class KubernetesPresent extends NamedStep {
     /** The rule of Kubernetes that forbids a version, in words; empty if only kha wants another. */
     private static String rule(Read.Command program, String version, Version kubernetes) {
         if (program.equals(KUBEADM)) {
-            return ": a kubeadm installs its own minor version or the one before";
+            return ": kubeadm only installs its own minor version or the one before";
         }
         return newer(version, kubernetes) > 0 ? ": a kubelet must not be newer than the API" : "";
     }
@@ -83,8 +83,8 @@ public final class KubernetesPresent extends NamedStep {
                 return Decision.refused(
                         seen.host().name(),
                         "the node has Kubernetes " + version(answer) + ", not " + cluster.kubernetes(),
-                        "define the version that the nodes have; for an upgrade, let kha bring the programs: "
-                                + sources);
+                        "define the version that the nodes have; for an upgrade, let kha install the binaries: "
+                            + sources);
             }
             return Decision.refused(
                     seen.host().name(),

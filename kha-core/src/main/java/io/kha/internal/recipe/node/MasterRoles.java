@@ -76,7 +76,7 @@ public final class MasterRoles extends FixedReadsStep implements MaintenanceStep
                     fleet.cells().content(patch, content -> content),
                     ApiLists.NODES));
         }
-        return Decision.of("the node was made anew, without its role", ops);
+        return Decision.of("the Node object was recreated without its control plane role", ops);
     }
 
     /** Without an API nothing is known of the nodes; the next plan tells. */

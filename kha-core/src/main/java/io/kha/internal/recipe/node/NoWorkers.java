@@ -30,8 +30,8 @@ public final class NoWorkers {
                 : List.of(Problem.warning(
                         cluster.name(),
                         bare
-                                ? "no node takes ordinary pods: the cluster has no workers, and masters have a taint"
-                                : "no node takes ordinary pods: each has the taint of a master or of its pool",
+                                ? "no node accepts ordinary pods: the cluster has no workers, and masters have a taint"
+                                : "no node accepts ordinary pods: each has the taint of a master or of its pool",
                         bare
                                 ? "add a worker, or let the masters run pods"
                                         + (cluster.kubernetes().atLeast(1, 15)

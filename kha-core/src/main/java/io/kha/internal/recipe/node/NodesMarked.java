@@ -156,7 +156,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
 
     private List<Loss> losses(Host host, Marks marks, Fleet fleet) {
         var what =
-                "the Kubernetes API does not list the node's pods, so the plan cannot tell which of them its new labels or taints end";
+                "the Kubernetes API does not list the node's pods, so the plan cannot tell which pods the new labels or taints would evict";
         return Known.asked(() -> marks.losses(host).of(id(), fleet))
                 .orElseGet(() -> List.of(Loss.of(Loss.UNKNOWN, host.name(), host.name(), id(), what)));
     }
@@ -179,7 +179,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                         .map(taint -> Problem.warning(
                                 host.name(),
                                 "the taint " + taint
-                                        + " ends all pods that do not tolerate it at once, whatever their disruption budgets say",
+                            + " immediately evicts all pods that do not tolerate it, regardless of their PodDisruptionBudgets",
                                 "run `kubectl drain " + host
                                         + " --ignore-daemonsets` before the apply and `kubectl uncordon " + host
                                         + "` after it; or use the effect NoSchedule")))

@@ -20,7 +20,7 @@ import java.util.List;
 /** Writes the drop-in with the fields of a node's pool. The kubelet reads it once a join or a change of settings has given it the flag. */
 public final class PoolFieldsPlaced extends NamedStep {
     public PoolFieldsPlaced() {
-        super(StepId.KUBELET_POOL, "the kubelet's fields of the pool are on the host");
+        super(StepId.KUBELET_POOL, "the pool's kubelet configuration is on the host");
     }
 
     /** The nodes whose pools have fields. */
@@ -44,7 +44,7 @@ public final class PoolFieldsPlaced extends NamedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        return Decision.of("the file with these fields is missing or differs", ops(seen, fleet.cluster()));
+        return Decision.of("the pool's kubelet configuration file is missing or differs", ops(seen, fleet.cluster()));
     }
 
     public static List<Op> ops(Seen seen, Cluster cluster) {

@@ -65,8 +65,8 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
                 Stream.concat(
                                 marks.lacking().stream().map("the node lacks "::concat),
                                 marks.surplus().stream()
-                                        .map(mark -> "the node has " + mark + ", against the definition"))
-                        .forEach(what -> findings.add(error(host.name(), what, "apply the cluster")));
+                                        .map(mark -> "the node has " + mark + ", which the definition does not give it"))
+                        .forEach(what -> findings.add(error(host.name(), what, "apply the definition")));
             }
         }
         asked(fleet).forEach(host -> fields(host, fleet, findings));
@@ -79,9 +79,9 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
             findings.add(
                     warning(
                             host.name(),
-                            "the kubelet does not tell its configuration, so the pool's fields are not checked (HTTP "
-                                    + answer.status() + ")",
-                            "see what the check nodes/kubelets says; a kubelet with enableDebuggingHandlers: false never tells"));
+                            "the kubelet does not report its configuration, so the pool's fields are not checked (HTTP "
+                            + answer.status() + ")",
+                            "see the result of the check nodes/kubelets. A kubelet with enableDebuggingHandlers: false never reports its configuration"));
             return;
         }
         var running = Documents.object(fleet.seen(Fleet.API), configz(host)).path("kubeletconfig");
@@ -96,8 +96,7 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
             findings.add(error(
                     host.name(),
                     "the kubelet does not run with these fields of the " + pool + ": " + String.join(", ", other),
-                    "apply the cluster; if the plan has no changes, check the fields' spelling, and look for flags in the"
-                            + " host's /etc/default/kubelet or /etc/sysconfig/kubelet, which override fields"));
+                    "apply the definition; if the plan has no changes, check the fields' spelling, and look for flags in the host's /etc/default/kubelet or /etc/sysconfig/kubelet, which override fields"));
         }
     }
 

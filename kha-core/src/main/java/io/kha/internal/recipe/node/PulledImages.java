@@ -43,7 +43,7 @@ public final class PulledImages {
                         Problem.warning(
                                 fleet.cluster().name(),
                                 "the hosts will pull these images from the Internet: " + pulled,
-                                "if the hosts have no Internet, add the images to the archives, or name your registry's copies"));
+                                "if the hosts are air-gapped, add the images to the archives, or name your registry's copies"));
     }
 
     private static boolean exists(Fleet fleet) {

@@ -75,7 +75,7 @@ public final class SigningKeys extends NamedCheck {
         }
 
         String warning(Instant now) {
-            return what(now) + (end.isAfter(now) ? "; from then on," : ", so")
+            return what(now) + (end.isAfter(now) ? ". From then on," : ", so")
                     + " apt and newer versions of rpm refuse new packages from its repository";
         }
     }

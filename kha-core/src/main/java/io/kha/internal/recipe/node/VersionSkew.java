@@ -51,8 +51,9 @@ public final class VersionSkew {
         return Known.orEmpty(() -> running(plan.fleet())).filter(has -> has.compareTo(to) > 0).stream()
                 .map(has -> Problem.warning(
                         "kubernetes",
-                        "this plan is a downgrade: the cluster runs " + has + ", and goes back to " + to,
-                        "if you do not want that, define " + has + "; your copy of the definition may be outdated"))
+                        "this plan is a downgrade: the cluster runs " + has + ", and the definition has " + to,
+                        "if you do not want that, define " + has
+                            + ". Your copy of the definition may be outdated"))
                 .toList();
     }
 
@@ -76,7 +77,7 @@ public final class VersionSkew {
                     Decision.refused(
                             name,
                             "the host is already a node, and its kubelet differs from the one kha would install",
-                            "give the programs that the nodes have; for an upgrade, set the new programs' version in the definition"));
+                            "provide the binaries that the nodes have; for an upgrade, set the version of the new binaries in the definition"));
         }
         var from = Version.parse(has);
         var what = "the node has Kubernetes " + from + ", not " + to;
@@ -88,14 +89,14 @@ public final class VersionSkew {
                                     && running(fleet)
                                             .filter(it -> it.minor() < from.minor())
                                             .isPresent()
-                            ? "the masters were rolled back without this worker, so let it join anew after "
-                                    + Remedy.RESET_HOSTS.in(fleet)
+                            ? "the masters were rolled back without this worker, so let it join again after "
+                            + Remedy.RESET_HOSTS.in(fleet)
                             : "define " + from + " or a later version, as in " + Remedy.SET_VERSION.in(cluster, from)
-                                    + "; Kubernetes has no way back to an earlier minor version, except by restoring a backup or kept snapshot of that time: "
-                                    + Remedy.RESTORE.in(fleet)));
+                            + "; the only way to downgrade to an earlier minor version is to restore a backup or snapshot from that time: "
+                            + Remedy.RESTORE.in(fleet)));
         }
         if (!new Release(from).isMaintained()) {
-            return Optional.of(Decision.refused(name, what, "define " + from + "; kha upgrades clusters from 1.15 on"));
+            return Optional.of(Decision.refused(name, what, "define " + from + ". kha upgrades clusters from 1.15 on"));
         }
         if (from.minor() < (cluster.masters().contains(seen.host()) ? to.minor() - 1 : KubeletSkew.oldest(to))) {
             return Optional.of(Decision.refused(
@@ -103,8 +104,8 @@ public final class VersionSkew {
                     what,
                     WorkersBehind.remedy(seen.host(), from, fleet)
                             .orElse("upgrade to 1." + (from.minor() + 1)
-                                    + " first; Kubernetes cannot skip a minor version"
-                                    + (Artifacts.followVersion(cluster, from)
+                            + " first, because Kubernetes cannot skip a minor version"
+                            + (Artifacts.followVersion(cluster, from)
                                             ? ". To go through the versions between, " + Remedy.STAGES.in(fleet)
                                             : ""))));
         }

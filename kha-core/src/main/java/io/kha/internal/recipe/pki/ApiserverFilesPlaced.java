@@ -38,9 +38,9 @@ public final class ApiserverFilesPlaced extends NamedStep {
             if (seen.get(EncryptionFile.READ).exists()) {
                 return Decision.refused(
                         "kubeadm.encryptionKeys",
-                        "the masters have keys for Secrets, but the definition has none",
+                        "the masters have encryption keys for Secrets, but the definition has none",
                         Remedy.GIVE_KEYS.in(fleet) + ", which are in " + EncryptionConfig.PATH
-                                + "; kha does not turn encryption off");
+                            + ". kha does not turn encryption off");
             }
         } else if (!seen.get(EncryptionFile.READ).exists()) {
             var foreign = EncryptionFile.inUse(seen, cluster).filter(path -> !path.equals(EncryptionConfig.PATH));

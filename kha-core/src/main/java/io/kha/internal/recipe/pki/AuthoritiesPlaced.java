@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 public final class AuthoritiesPlaced extends NamedStep {
     public AuthoritiesPlaced() {
-        super(StepId.PKI_AUTHORITIES, "every master has the certificate authorities");
+        super(StepId.PKI_AUTHORITIES, "every master has the CAs");
     }
 
     @Override
@@ -57,15 +57,15 @@ public final class AuthoritiesPlaced extends NamedStep {
                     return Decision.refused(
                             "pki",
                             "the given CA is not the cluster's " + ca.certificate(),
-                            "if the definition is from before a rotation, give it the cluster's present CA, or none; to go over to the given CA,"
-                                    + " use " + Remedy.ROTATE.in(fleet) + "; a restore needs the backup's CA or none");
+                            "if the definition is from before a rotation, set the cluster's current CA in it, or no CA; to switch to the given CA, use "
+                            + Remedy.ROTATE.in(fleet) + "; for a restore, set the backup's CA or no CA");
                 }
                 return Decision.refused(
                         seen.host().name(),
                         "different CAs exist as " + ca.certificate() + ", on " + present.values()
                                 + (given.isPresent() ? ", including the given CA" : ""),
                         "if a master has missed a rotation, move it to " + Remedy.LEAVING.in(fleet)
-                                + "; otherwise find out which CA the cluster uses, and remove the other with its key; kha never overwrites a CA");
+                            + "; otherwise find out which CA the cluster uses, and remove the other with its key. kha never overwrites a CA");
             }
             if (given.isEmpty() && !present.isEmpty() && ca.masterWithKey(fleet).isEmpty()) {
                 return Decision.refused(
@@ -115,7 +115,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                             holder.get().name(),
                             "the host has " + ca.key() + ", but no master that answers has " + ca.certificate()
                                     + " as a regular file, and the cluster uses this CA (" + user + ")",
-                            "restore the certificate next to its key; kha never overwrites a CA"));
+                            "restore the certificate next to its key. kha never overwrites a CA"));
         }
         if (given.isPresent()) {
             return Optional.empty();
@@ -133,9 +133,8 @@ public final class AuthoritiesPlaced extends NamedStep {
         return Decision.refused(
                 user.name(),
                 has + ", but no master that answers has " + ca.key() + " and " + ca.certificate(),
-                "restore both files on one master; kha never replaces the CA of a cluster. To abandon the cluster instead,"
-                        + " first stop etcd on every member, and remove etcd's data, " + EtcdUnit.ENVIRONMENT + " and "
-                        + Notes.ETCD_FORMED + " there");
+                "restore both files on one master. kha never replaces the CA of a cluster. To abandon the cluster instead, first stop etcd on every member, and remove etcd's data, "
+                            + EtcdUnit.ENVIRONMENT + " and " + Notes.ETCD_FORMED + " there");
     }
 
     /** An etcd member outside of the masters that has the CA's certificate, which survives when the masters are reset. */

@@ -58,7 +58,8 @@ public final class EncryptionFile {
     public static Decision foreign(Seen seen, String path) {
         return Decision.refused(
                 seen.host().name(),
-                "the apiserver decrypts with the keys in " + path + ", which the definition would take from it",
+                "the apiserver decrypts with the keys in " + path
+                            + ", but with this definition it would no longer read that file",
                 "name that file in the apiserver's flag " + EncryptionConfig.FLAG + ", and give no encryptionKeys");
     }
 

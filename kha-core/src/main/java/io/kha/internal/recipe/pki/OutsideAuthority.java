@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Certificates that somebody else signs: where they are on the controller, and whether they fit. */
 public final class OutsideAuthority {
     public static final String REMEDY =
-            "call kha.requests(cluster), have the requests signed with their extensions (openssl: -copy_extensions copy), and read the definition anew";
+            "create the certificate requests with kha.requests(cluster), which only the Java SDK offers. Have them signed with their extensions (`-copy_extensions copy` in openssl), and load the definition again";
 
     private OutsideAuthority() {}
 
@@ -69,6 +69,6 @@ public final class OutsideAuthority {
                 .or(() ->
                         seen.file(leaf.key()).isFile() && LeafCheck.isFor(text, CommandOutput.of(seen, publicKey(leaf)))
                                 ? Optional.empty()
-                                : Optional.of("the certificate does not fit the host's key " + leaf.key()));
+                                : Optional.of("the certificate does not match the host's key " + leaf.key()));
     }
 }

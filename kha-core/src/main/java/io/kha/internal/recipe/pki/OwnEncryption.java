@@ -163,11 +163,10 @@ public final class OwnEncryption {
                 : Optional.of(
                         Decision.refused(
                                 seen.host().name(),
-                                "the apiserver could not read its data: it writes with "
-                                        + Shown.plain(String.join(", ", writing)) + ", which the definition's "
-                                        + EncryptionConfig.FLAG + " lacks or has with another secret",
-                                "keep that in the file unchanged, and give a new key another name. Drop the old one in a later apply, after"
-                                        + " the new one is the first and all data is stored again, as by `kubectl get secrets -A -o json | kubectl replace -f -`"));
+                                "the apiserver could no longer decrypt its data. It encrypts with "
+                            + Shown.plain(String.join(", ", writing)) + ", which is missing from the definition's "
+                            + EncryptionConfig.FLAG + " or has another secret there",
+                                "keep the current key in the file unchanged, and give a new key another name. Remove the old key in a later apply, after the new key is listed first and all data is re-encrypted, for example with `kubectl get secrets -A -o json | kubectl replace -f -`"));
     }
 
     public static List<Loss> losses(String step, Seen seen, Cluster cluster) {
@@ -177,7 +176,7 @@ public final class OwnEncryption {
                         seen.host().name(),
                         key.name(),
                         step,
-                        "the apiserver can no longer read what is still stored with this provider and key"))
+                        "the apiserver can no longer decrypt data that is still stored with this provider and key"))
                 .distinct()
                 .toList();
     }

@@ -17,7 +17,7 @@ import io.kha.step.Seen;
 /** Refuses to let the last master or etcd member leave: the hosts that stay would found a new, empty cluster. */
 public final class ClusterStays extends FixedReadsStep implements MaintenanceStep {
     public ClusterStays() {
-        super(StepId.LEAVING_CHECKED, "the cluster outlives the leaving hosts", Roles.reads());
+        super(StepId.LEAVING_CHECKED, "the cluster survives the removal of the leaving hosts", Roles.reads());
     }
 
     @Override
@@ -38,8 +38,9 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
         }
         return Decision.refused(
                 "leaving",
-                "no host that stays has " + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
-                        + ", so the cluster would end with " + holding,
+                "no host that stays has "
+                            + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
+                            + ", so removing " + holding + " would destroy the cluster",
                 "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, "
                         + Remedy.FORGET.in(fleet, holding));
     }

@@ -92,8 +92,8 @@ final class ForgottenHosts {
                 ? Optional.empty()
                 : Optional.of(Problem.error(
                         cluster.name(),
-                        "the apply would cut off nodes that the definition has only as members of etcd: "
-                                + String.join(", ", names),
+                        "the apply would cut off nodes that the definition has only as etcd members: "
+                            + String.join(", ", names),
                         EtcdInstructions.otherRole(cluster)));
     }
 
@@ -135,7 +135,8 @@ final class ForgottenHosts {
             parts.add("are still part of the cluster: " + String.join(", ", sure));
         }
         if (!unsure.isEmpty()) {
-            parts.add("may still be nodes, which the Kubernetes API does not tell: " + String.join(", ", unsure));
+            parts.add("may still be nodes (the Kubernetes API did not confirm it): "
+                            + String.join(", ", unsure));
         }
         return parts.isEmpty()
                 ? Optional.empty()

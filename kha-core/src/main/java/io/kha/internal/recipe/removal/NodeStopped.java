@@ -71,7 +71,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                         || seen.file(Notes.ETCD_FORMED).exists())) {
             return Decision.refused(
                     host.name(),
-                    "the host is a member of etcd",
+                    "the host is an etcd member",
                     "take the host out of the definition and name it in " + Remedy.LEAVING.in(fleet)
                             + ", which keeps etcd's quorum");
         }
@@ -129,7 +129,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                                 name,
                                 name,
                                 id(),
-                                "the node cannot reach the API, so its pods end without a drain"))
+                                "the node cannot reach the API, so its pods are stopped without a drain"))
                 : evicted;
     }
 }

@@ -49,7 +49,7 @@ public final class RemovedHosts {
                     warning -> Problem.warning(
                             warning.where(),
                             warning.what(),
-                            "add them to the definition, or switch them off before the apply; else they go on as a second cluster"));
+                            "add them to the definition, or switch them off before the apply. Otherwise they keep running as a second cluster"));
         }
         return all;
     }

@@ -62,7 +62,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
     private final Restore restore;
 
     HostRebuilt(Restore restore) {
-        super(StepId.RESTORE_REBUILT, "the host fits the backup, or is bare");
+        super(StepId.RESTORE_REBUILT, "the host matches the backup, or has been wiped");
         this.restore = restore;
     }
 
@@ -113,7 +113,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                 && wiped.stream().map(it -> misfits.reason(it, running.get(0))).anyMatch(Optional::isEmpty)) {
             all.add(Problem.warning(
                     "restore",
-                    "masters are wiped only for their patch release, which can use the backup's data too",
+                    "masters are wiped only because their Kubernetes patch version differs from the backup's, although their version could use the backup's data",
                     "to keep them, restore with " + Remedy.SET_VERSION.in(cluster, running.get(0))));
         }
         KubeletState.otherRoot(cluster)
@@ -135,8 +135,8 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                     .limit(1)
                     .forEach(host -> all.add(Problem.warning(
                             "restore",
-                            "etcd has no quorum and no master can replay its newest log, so this plan keeps no snapshot of the present data, and kha cannot restore from "
-                                    + Notes.REBUILT,
+                            "this plan keeps no snapshot of the present data, because etcd has no quorum and no master can replay its newest WAL. kha cannot restore from the files that it moves to "
+                            + Notes.REBUILT,
                             "if you may need that data and have no copy, first save it by "
                                     + Remedy.BACKUP_FROM.in(cluster, host))));
         }
@@ -149,7 +149,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
             all.add(Problem.warning(
                     "restore",
                     "an earlier restore has rebuilt " + Lists.few(rejoined)
-                            + ", which may have other pod subnets since",
+                            + ", which may have changed their pod subnets",
                     "if the backup is older than that restore, reboot these nodes afterwards"));
         }
         return all;
@@ -167,7 +167,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         if (reason.isEmpty()) {
             return cluster.leaving().contains(seen.host()) || !new Misfits(restore, fleet).mayRebuild()
                     ? Decision.satisfied()
-                    : Decision.of("the restore ends a rotation", rotationEnded(seen, cluster));
+                    : Decision.of("the restore cancels a key rotation that is in progress", rotationEnded(seen, cluster));
         }
         var files = RebuildFiles.of(cluster, OutsideAuthority.outside(cluster));
         var id = Restore.ids(seen.text(Misfits.WIPING.path())).findFirst().orElse(restore.id());
@@ -234,11 +234,11 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                         host,
                         id(),
                         "the host is wiped"
-                                + (fleet.cluster().leaving().contains(seen.host()) ? "" : " and joins again")
-                                + ", because " + why
-                                + ": its pods end without a drain, and their emptyDir volumes and node labels set by hand are lost"
-                                + (seen.file(Notes.ETCD_FORMED).exists()
-                                        ? "; its snapshots stay, and its etcd data and keys move to " + Notes.REBUILT
+                            + (fleet.cluster().leaving().contains(seen.host()) ? "" : " and joins again")
+                            + ", because " + why
+                            + ". Its pods are stopped without a drain. Their emptyDir volumes are lost, as are node labels set by hand"
+                            + (seen.file(Notes.ETCD_FORMED).exists()
+                                        ? ". The host's snapshots stay, and its etcd data and keys move to " + Notes.REBUILT
                                         : "")))
                 .toList();
     }

@@ -54,7 +54,7 @@ record Misfits(Restore restore, Fleet fleet) {
             return Optional.of("an earlier restore began to wipe it");
         }
         if (fleet.cluster().leaving().contains(host)) {
-            return when(leaving(fleet).contains(host), "it is leaving, and would go on as a second cluster");
+            return when(leaving(fleet).contains(host), "it is leaving, and would keep running as a second cluster");
         }
         return when(RotationNote.of(seen).isPresent(), "it is in the middle of a rotation")
                 .or(() -> when(hasOtherKeys(seen), "it has other CAs or keys than the backup"))

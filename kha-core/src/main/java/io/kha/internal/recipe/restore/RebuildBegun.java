@@ -19,7 +19,7 @@ final class RebuildBegun extends FixedReadsStep implements MaintenanceStep {
     RebuildBegun(Restore restore) {
         super(
                 StepId.RESTORE_BEGUN,
-                "the member has noted that the restore rebuilds hosts",
+                "the etcd member has recorded that the restore rebuilds hosts",
                 Lists.with(RestoreProgress.READS, TimerFiles.FOLDERS, TimerFiles.ROTATIONS));
         this.restore = restore;
     }
@@ -41,6 +41,6 @@ final class RebuildBegun extends FixedReadsStep implements MaintenanceStep {
             ops.addAll(TimerFiles.keysRestored(seen, restore.id()));
         }
         ops.addAll(NeededOps.text(seen, Restore.NOTE.path(), Restore.Stage.BEGUN.note(restore.id())));
-        return Decision.change("masters or members of etcd do not fit the backup", Lists.concat(ops, begun));
+        return Decision.change("masters or etcd members do not match the backup", Lists.concat(ops, begun));
     }
 }

@@ -105,8 +105,8 @@ final class RebuildTried extends FixedReadsStep implements MaintenanceStep, Revi
                 .filter(host -> isDue(fleet.seen(host), fleet) && !canFetch(fleet.seen(host), fleet))
                 .map(host -> Problem.warning(
                         host.name(),
-                        "packages and images are not tried before the wipe, because the container runtime is off, or the host's files, proxy, repositories, mirrors or logins change",
-                        "check that the host can get those of the backup's version"))
+                        "kha cannot test the download of packages and images before it wipes the host. Either the container runtime is stopped, or the host's files, proxy, repositories, mirrors or registry credentials change",
+                        "check that the host can download the packages and images of the backup's Kubernetes version"))
                 .toList();
     }
 }

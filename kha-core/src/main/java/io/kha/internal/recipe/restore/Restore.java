@@ -51,13 +51,14 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
 
     /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */
     public String without(Host host, Cluster cluster, boolean quorum) {
-        var forget = Remedy.FORGET.in(cluster, "it") + " or put a bare host in its place";
+        var forget = Remedy.FORGET.in(cluster, "it") + " or put a clean host in its place";
         if (kind() == Kind.RESTORE || !cluster.etcdMembers().contains(host)) {
             return forget;
         }
         return quorum
                 ? "move it to " + Remedy.LEAVING.in(cluster)
-                : forget + ", then " + Remedy.RESTORE.applied(cluster) + ", as too few members are left to go back";
+                : forget + ", then " + Remedy.RESTORE.applied(cluster)
+                            + ", as too few members are left to undo the restore";
     }
 
     /** The restore that a recipe carries out. */
@@ -305,8 +306,8 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                         "restore " + id
                                 + backup.map(read -> " of the backup of "
                                                 + read.contents().taken().truncatedTo(ChronoUnit.SECONDS))
-                                        .orElse(" has not ended");
-                    case GIVE_UP -> "the last restore is given up (" + id + ")";
+                                        .orElse(" has not finished");
+                    case GIVE_UP -> "the last restore is abandoned (" + id + ")";
                     case UNDO -> "the last restore is undone (" + id + ")";
                 },
                 ops);

@@ -25,14 +25,14 @@ import java.util.stream.Collectors;
 /** Refuses a restore onto hosts of another cluster than the backup's, and one that would leave former masters running as a second cluster. */
 final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
     private static final String SWITCH_OFF =
-            "add them to the definition, or switch them off; else they would go on as a second cluster";
+            "add them to the definition, or switch them off. Otherwise they would keep running as a second cluster";
 
     private final ClusterIdentity backup;
     private final boolean rebuilds;
 
     /** Takes the identity of the backup's cluster, and whether leaving members are wiped before the swap. */
     RestoreAllowed(ClusterIdentity backup, boolean rebuilds) {
-        super(StepId.RESTORE_ALLOWED, "the hosts are those of the backup's cluster, or bare", Ownership.READS);
+        super(StepId.RESTORE_ALLOWED, "each host belongs to the backup's cluster, or to no cluster", Ownership.READS);
         this.backup = backup;
         this.rebuilds = rebuilds;
     }
@@ -61,9 +61,9 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
                     ErrorCode.OTHER_CLUSTER,
                     host.name(),
                     has.trustsOthers(backup)
-                            ? "the host does not trust the backup's authorities: it belongs to another cluster, or they were rotated since"
+                            ? "the host does not trust the backup's CAs: it belongs to another cluster, or the CAs were rotated since"
                             : "the host belongs to another cluster than " + first,
-                    "take a later backup, or leave the host out of the definition"));
+                    "use a later backup, or leave the host out of the definition"));
         }
         return Optional.empty();
     }
@@ -74,7 +74,7 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
                 ErrorCode.OTHER_CLUSTER,
                 host.name(),
                 "the host belongs to another cluster (" + ownership.of(host) + ") than the backup (" + backup + ")",
-                "take a backup of the host's own cluster, or restore onto other hosts");
+                "use a backup of the host's own cluster, or restore onto other hosts");
     }
 
     private Optional<Decision> formerMembers(Seen seen, Fleet fleet) {

@@ -63,11 +63,10 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
         if (progress.committed().isPresent()) {
             return Optional.of(Problem.error(
                     "etcd",
-                    "a restore has put all of etcd's data in place, but has not ended",
+                    "a restore has put all of etcd's data in place, but has not finished",
                     "apply " + Remedy.NEW_PLAN.in(fleet) + ", which finishes the work"
                             + (kind == Restore.Kind.RESTORE
-                                    ? "; or go back to the data from before the restore by "
-                                            + Remedy.UNDO_RESTORE.in(fleet)
+                                    ? "; or roll back to the data from before the restore by " + Remedy.UNDO_RESTORE.in(fleet)
                                     : "")));
         }
         if (progress.members().stream()
@@ -77,7 +76,7 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
         if (kind != Restore.Kind.RESTORE) {
             return Optional.of(Problem.error(
                     "etcd",
-                    "undoing a restore was begun and has not ended",
+                    "the undo of a restore was started and has not finished",
                     Remedy.UNDO_RESTORE.applied(fleet.cluster()) + " again"));
         }
         long having = progress.members().stream()
@@ -87,18 +86,18 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                 || Known.orElse(() -> ControlPlane.existing(fleet).isEmpty(), false)) {
             return Optional.of(Problem.error(
                     "etcd",
-                    "a restore was begun and has not ended",
-                    "to go on, " + Remedy.RESTORE.applied(fleet.cluster()) + " again"));
+                    "a restore was started and has not finished",
+                    "to continue, " + Remedy.RESTORE.applied(fleet.cluster()) + " again"));
         }
         var swapped = progress.members().stream()
                 .anyMatch(seen -> RestoreProgress.reached(progress.latest().orElse(""), Restore.Stage.SWAPPED, seen));
         return Optional.of(Problem.error(
                 "etcd",
-                "a restore was begun and has not ended",
-                "to go on, " + Remedy.RESTORE.applied(fleet.cluster()) + " again; "
-                        + (swapped
-                                ? "to go back to the data from before the restore"
-                                : "to give the restore up and keep the cluster's own data")
-                        + ", " + Remedy.UNDO_RESTORE.applied(fleet.cluster())));
+                "a restore was started and has not finished",
+                "to continue, " + Remedy.RESTORE.applied(fleet.cluster()) + " again; "
+                            + (swapped
+                                ? "to roll back to the data from before the restore"
+                                : "to abandon the restore and keep the cluster's current data")
+                            + ", " + Remedy.UNDO_RESTORE.applied(fleet.cluster())));
     }
 }

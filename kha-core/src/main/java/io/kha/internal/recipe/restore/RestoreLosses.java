@@ -65,7 +65,8 @@ final class RestoreLosses {
                         + restore.contents().taken().truncatedTo(ChronoUnit.SECONDS)
                         + ", and every change since then is lost"
                         + (new RestoreProgress(fleet).has(seen, Names.BEFORE_RESTORE)
-                                ? ", as may be the data from before the last restore, in " + Names.BEFORE_RESTORE
+                                ? ". The data from before the last restore, in " + Names.BEFORE_RESTORE
+                            + ", may be lost too"
                                 : "")));
     }
 }

@@ -41,7 +41,8 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                 .toList();
         if (restore.swaps() && !only.isEmpty() && ownership.masters().isEmpty()) {
             reasons.add(
-                    "only leaving masters have the cluster, so none could keep its present data: " + only,
+                    "all masters of the running cluster are leaving, so no master could keep a snapshot of its present data: "
+                            + only,
                     "keep one of them among the masters, or switch them off");
         }
         return reasons.refusal("backup", "the backup cannot be restored");
@@ -61,8 +62,8 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                 .toList();
         if (!lacking.isEmpty()) {
             reasons.add(
-                    "the file lacks " + String.join(", ", lacking),
-                    "take another backup's file, or define the authorities and the encryption that the cluster had");
+                    "the backup file lacks " + String.join(", ", lacking),
+                    "use another backup file, or define the CAs and the encryption that the cluster had");
         }
         var elsewhere = contents.keys().keySet().stream()
                 .filter(path -> !BackupContents.PATHS.contains(path) && !RestoredKeys.isPlaced(path, cluster))
@@ -130,8 +131,8 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                                     .contains(own.revealText()))
                             .isPresent()) {
                 reasons.add(
-                        "the definition gives another authority than the backup's " + ca.certificate(),
-                        "give the backup's authorities, or none");
+                        "the definition gives another CA than the backup's " + ca.certificate(),
+                        "set the backup's CAs in the definition, or set none");
             }
         }
     }
@@ -154,12 +155,12 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         keys.forEach(differing::remove);
         differing.forEach((path, masters) -> reasons.add(
                 path + " on " + masters + " differs from the backup's, so Secrets may be unreadable",
-                "move that file aside and keep it, since the present data needs it; the restore brings the backup's"));
+                "move that file aside and keep it, since the present data needs it. The restore installs the file from the backup"));
         if (!keys.isEmpty()) {
             reasons.add(
                     "the masters have other keys than the backup (" + String.join(", ", keys)
                             + "), so the backup may be of another cluster",
-                    "take a later backup of this cluster, or restore onto other hosts");
+                    "use a later backup of this cluster, or restore onto other hosts");
         }
     }
 }

@@ -35,7 +35,7 @@ final class RestoreReasons {
         var remedy = advisesWiping()
                 ? String.join("; ", wiping)
                 : String.join("; ", harmless)
-                        + (wiping.isEmpty() ? "" : "; reset no host yet: the next plan says how to go on");
+                        + (wiping.isEmpty() ? "" : ". Do not reset any host yet, because the next plan says how to continue");
         return Optional.of(Decision.refused(where, summary + ", because " + String.join("; and ", reasons), remedy));
     }
 }

@@ -70,16 +70,16 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
         return switch (stage) {
             case BEGUN, PREPARED ->
                 restores
-                        ? "the backup's data lies beside the member's"
+                        ? "the backup's data is unpacked next to the etcd member's current data"
                         : "the data from before the restore can be used";
             case STOPPED -> "etcd, the control plane and the kubelet are stopped";
             case SWAPPED ->
                 restores ? "the member has the backup's data" : "the member has the data from before the restore";
-            case COMMITTED -> "all members have their data, and ordinary plans can finish";
+            case COMMITTED -> "all etcd members have their data, so an ordinary apply can finish the restore";
             case SERVING ->
                 restores ? "the apiserver serves the backup's objects" : "the apiserver serves the former objects";
-            case RESTARTED -> "the system's pods watch the API anew";
-            case DONE -> "the restore has ended";
+            case RESTARTED -> "system pods are restarted to renew their API watches";
+            case DONE -> "the restore has finished";
         };
     }
 
@@ -125,7 +125,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
             return Decision.satisfied();
         }
         if (stage == Restore.Stage.STOPPED && restore.reached(stage, seen)) {
-            return Decision.of("the programs run again, as after a reboot", stop(seen, fleet, false));
+            return Decision.of("the stopped components are running again, for example after a reboot", stop(seen, fleet, false));
         }
         var swap = new RestoreSwap(restore, seen, fleet);
         return restore.upTo(stage, seen, () -> switch (stage) {
@@ -170,8 +170,8 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                     fleet,
                     ErrorCode.STALE_PLAN,
                     "restore",
-                    "the plan is out of date: a later restore has begun, this one was undone or has gone on, or a member has lost its data",
-                    "make a new plan; " + Remedy.PLAN.in(fleet) + " tells which"));
+                    "the plan is out of date: a later restore has begun, this one was undone or has progressed, or a member has lost its data",
+                    "make a new plan. " + Remedy.PLAN.in(fleet) + " shows the state of the restore"));
         }
         return disks.or(() -> committed
                         || restore.kind() == Restore.Kind.RESTORE

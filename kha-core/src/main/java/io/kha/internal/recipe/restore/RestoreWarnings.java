@@ -27,10 +27,10 @@ public final class RestoreWarnings {
         return Problem.warning(
                 "restore",
                 new RestoreProgress(fleet).latest().isEmpty()
-                        ? "no member has a note of a restore, so there is nothing to undo"
-                        : "the last restore is undone or given up already",
-                "to go back to another time, use " + Remedy.RESTORE.in(fleet)
-                        + (new RestoreProgress(fleet).hasFormerAside()
+                        ? "no etcd member has a record of a restore, so there is nothing to undo"
+                        : "the last restore has already been undone or abandoned",
+                "to roll back to another point in time, use " + Remedy.RESTORE.in(fleet)
+                            + (new RestoreProgress(fleet).hasFormerAside()
                                 ? "; to undo the restore before that one too, remove " + Restore.NOTE.path()
                                         + " on all members, and " + Remedy.UNDO_AGAIN.in(fleet)
                                 : ""));
@@ -44,30 +44,31 @@ public final class RestoreWarnings {
         BiConsumer<String, String> warn = (what, remedy) -> all.add(Problem.warning("restore", what, remedy));
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
-                    "etcd's revision goes back, so programs that watch the API see no more changes; kha restarts the nodes' programs and the workloads of kube-system, flannel, Calico and Cilium",
+                    "etcd's revision decreases, so clients that watch the API stop seeing changes. kha restarts the node components and the workloads of kube-system, flannel, Calico and Cilium",
                     "afterwards restart all other pods that watch the API, such as operators and ingress controllers, and the kubelets of nodes that this plan leaves out");
         }
         if (!restore.swaps()) {
             if (restore.kind() == Restore.Kind.RESTORE) {
                 warn.accept(
                         "an earlier restore has put its data in place, so this plan only finishes that restore, and keeps what was written since",
-                        "to restore the same backup anew, finish first; if etcd has lost its quorum for good, remove "
-                                + Restore.NOTE.path() + " on all members instead");
+                        "to restore the same backup again, finish this restore first; if etcd has lost its quorum for good, remove "
+                            + Restore.NOTE.path() + " on all members instead");
             }
             if (!AllAddons.of(fleet.cluster()).isEmpty()) {
                 warn.accept(
-                        "this plan leaves the add-ons as they are, so that the restore ends whatever state they are in",
-                        "afterwards apply " + Remedy.NEW_PLAN.in(fleet) + ", which brings them to the definition");
+                        "this plan leaves the add-ons as they are, so that the restore can finish even if they are broken",
+                        "afterwards apply " + Remedy.NEW_PLAN.in(fleet)
+                            + ", which updates the add-ons to match the definition");
             }
             return all;
         }
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
-                    "this plan takes back every change since the restore"
+                    "this plan reverts every change since the restore"
                             + FormerCluster.of(fleet)
                                     .map(former -> " of " + Instant.ofEpochSecond(Restore.second(former.id())))
                                     .orElse(""),
-                    "make a backup first if you need these changes; the restored data stays in " + data
+                    "make a backup first if you need these changes. The restored data stays in " + data
                             + Names.UNDONE_RESTORE);
         }
         if (restore.kind() == Restore.Kind.RESTORE
@@ -75,9 +76,9 @@ public final class RestoreWarnings {
                 && progress.unfinished().isPresent()
                 && progress.hasSwapped()) {
             warn.accept(
-                    "an earlier restore has not ended, and this plan begins anew: the backup or the members differ, or a member has lost its part",
-                    "if the API has served since, make a backup first; " + Remedy.UNDO_RESTORE.in(fleet)
-                            + " goes back to the data from before that restore");
+                    "an earlier restore has not finished, and this plan starts over: the backup or the members differ, or a member has lost its copy of the restored data",
+                    "if the API has accepted writes since then, make a backup first; "
+                            + Remedy.UNDO_RESTORE.in(fleet) + " rolls back to the data from before that restore");
         }
         restore.backup().ifPresent(backup -> ofEtcd(backup, fleet.cluster(), warn));
         var others = RestoredKeys.files(restore, fleet.cluster()).keySet().stream()
@@ -85,7 +86,7 @@ public final class RestoreWarnings {
                 .toList();
         if (!others.isEmpty()) {
             warn.accept(
-                    "the cluster had other files or patches when the backup was made, and starts with the definition's; masters get the backup's as "
+                    "the cluster had other files or patches when the backup was made. It starts with the files of the definition, and the backup's files are saved on the masters as "
                             + String.join(", ", others),
                     "put what is still needed into the definition, and delete these files afterwards");
         }
@@ -101,11 +102,11 @@ public final class RestoreWarnings {
                                 + ", which may be the only copy of the data "
                                 + (folder.equals(Names.BEFORE_RESTORE)
                                         ? "from before the last restore"
-                                        : "that an earlier undoRestore took back"),
-                        "copy the folder elsewhere if you need it and " + Remedy.SNAPSHOTS.in(fleet)
-                                + " has no snapshot of that time"
-                                + (folder.equals(Names.BEFORE_RESTORE)
-                                        ? "; or go back to that data first, by " + Remedy.UNDO_RESTORE.in(fleet)
+                                        : "that was set aside when an earlier restore was undone"),
+                        "copy the directory elsewhere if you need it and " + Remedy.SNAPSHOTS.in(fleet)
+                            + " has no snapshot of that time"
+                            + (folder.equals(Names.BEFORE_RESTORE)
+                                        ? "; or roll back to that data first, by " + Remedy.UNDO_RESTORE.in(fleet)
                                         : ""));
             }
         }
@@ -135,10 +136,11 @@ public final class RestoreWarnings {
         new SavedEtcd(backup.contents())
                 .alarm()
                 .ifPresent(alarm -> warn.accept(
-                        "etcd had the alarm " + alarm + " when the backup was made; the restore removes the alarm",
+                        "etcd had the alarm " + alarm
+                            + " when the backup was made. The restore removes the alarm",
                         alarm.equals("CORRUPT")
-                                ? "the members' data differed then, so take an earlier backup if you have one"
-                                : "etcd took no writes then, so check that the quota leaves room for more data"));
+                                ? "the members' data differed at that time, so use an earlier backup if you have one"
+                                : "etcd accepted no writes at that time, so check that the quota leaves room for more data"));
         if (backup.bytes() >= FullEtcd.definedQuota(cluster)) {
             warn.accept(
                     "the backup's database has " + (backup.bytes() >> 20)

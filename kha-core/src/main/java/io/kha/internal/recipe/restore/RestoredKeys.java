@@ -44,7 +44,7 @@ record RestoredKeys(Restore restore) implements Step, Reviewer {
     public String title() {
         return restore.backup().isPresent()
                 ? "the master has the backup's keys"
-                : "the master has the keys of the former Secrets";
+                : "the master has the encryption keys from before the restore";
     }
 
     @Override

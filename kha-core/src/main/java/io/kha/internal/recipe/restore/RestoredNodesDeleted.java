@@ -76,7 +76,7 @@ final class RestoredNodesDeleted extends FixedReadsStep {
                         UNCORDON,
                         ApiLists.NODES));
         return Decision.of(
-                "the backup has nodes of lost hosts, or kha's cordons",
+                "the backup has nodes of lost hosts, or nodes that kha had cordoned",
                 Stream.concat(deleted, uncordoned).toList());
     }
 }

@@ -41,7 +41,7 @@ final class UndoObstacles {
                     "restore",
                     "no member has " + FormerCluster.READ.path()
                             + ", which an earlier version of kha did not write, so kha cannot tell whether the data in "
-                            + Names.BEFORE_RESTORE + " fits",
+                            + Names.BEFORE_RESTORE + " matches this cluster",
                     otherWay(fleet)));
         }
         var defined = cluster.etcdMembers().stream()
@@ -58,7 +58,8 @@ final class UndoObstacles {
         var reasons = new RestoreReasons();
         if (!unnamed.isEmpty()) {
             reasons.add(
-                    "the former etcd has members that the definition lacks: " + String.join(", ", unnamed),
+                    "before the restore, etcd had members that the definition lacks: "
+                            + String.join(", ", unnamed),
                     "add these hosts to the definition, or name dead ones in " + Remedy.LEAVING.in(fleet));
         }
         if (having.size() <= peers.size() / 2) {
@@ -82,19 +83,19 @@ final class UndoObstacles {
             var masters = Apiservers.existing(fleet);
             if (!masters.isEmpty() && later.containsAll(masters)) { // without them, no host would have the keys
                 reasons.add(
-                        "all masters are new since the restore began, and the former data does not know them",
+                        "all masters are new since the restore began, and the data from before the restore does not list them",
                         otherWay(fleet));
             } else if (!later.isEmpty()) {
                 reasons.addWiping(
-                        "these hosts have joined since the restore began, or are masters without the former data: "
-                                + later,
+                        "these hosts have joined since the restore began, or are masters without the data from before the restore: "
+                            + later,
                         later.stream().anyMatch(cluster.masters()::contains)
                                 ? otherWay(fleet)
-                                : "make these hosts bare first by " + Remedy.RESET_HOSTS.in(fleet)
-                                        + "; or switch them off, and take them out of the definition");
+                                : "first reset these hosts with " + Remedy.RESET_HOSTS.in(fleet)
+                            + "; or switch them off, and take them out of the definition");
             }
         }
-        return reasons.refusal("restore", undoes ? "the restore cannot be undone" : "the restore cannot be given up");
+        return reasons.refusal("restore", undoes ? "the restore cannot be undone" : "the restore cannot be abandoned");
     }
 
     private static void changes(FormerCluster former, Fleet fleet, RestoreReasons reasons) {
@@ -104,7 +105,8 @@ final class UndoObstacles {
                 .toList();
         if (!missing.isEmpty()) {
             reasons.add(
-                    "the former Secrets need encryption keys that the definition lacks: " + String.join(", ", missing),
+                    "the Secrets from before the restore need encryption keys that the definition lacks: "
+                            + String.join(", ", missing),
                     "add the keys that the cluster had before the restore to encryptionKeys");
         }
         var changed = new TreeSet<String>();
@@ -124,25 +126,27 @@ final class UndoObstacles {
         var version = former.all("kubernetes");
         if (!version.containsAll(FormerCluster.versions(fleet))) {
             reasons.add(
-                    "the former data is of Kubernetes " + String.join("", version) + ", but the masters run "
-                            + String.join(" and ", FormerCluster.versions(fleet)),
+                    "the data from before the restore is for Kubernetes " + String.join("", version)
+                            + ", but the masters run " + String.join(" and ", FormerCluster.versions(fleet)),
                     otherWay(fleet));
         } else if (!version.contains(cluster.kubernetes().toString())) {
             reasons.add(
-                    "the former data is of Kubernetes " + String.join("", version) + ", but the definition has "
-                            + cluster.kubernetes(),
+                    "the data from before the restore is for Kubernetes " + String.join("", version)
+                            + ", but the definition has " + cluster.kubernetes(),
                     "define the former version, and upgrade afterwards");
         }
         if (!former.all("endpoint").contains(cluster.endpoint().hostPort())) {
             reasons.add(
-                    "the former data has the endpoint " + String.join("", former.all("endpoint"))
-                            + ", but the definition has " + cluster.endpoint().hostPort(),
+                    "the data from before the restore has the endpoint "
+                            + String.join("", former.all("endpoint")) + ", but the definition has "
+                            + cluster.endpoint().hostPort(),
                     "define the former endpoint; if the cluster has moved since, apply that definition first");
         }
     }
 
     private static String otherWay(Fleet fleet) {
-        return "go on with the restore, or restore another backup or the snapshot that a master kept before it if etcd had a quorum, by "
-                + Remedy.RESTORE.in(fleet);
+        return "continue the restore, or restore another backup or snapshot, with "
+                            + Remedy.RESTORE.in(fleet)
+                            + ". If etcd had a quorum before the restore, a master kept a snapshot of that time";
     }
 }

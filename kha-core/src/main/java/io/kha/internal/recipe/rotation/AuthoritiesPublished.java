@@ -74,24 +74,24 @@ record AuthoritiesPublished(Rotation stage, String title) implements Step {
             ops.addAll(published(authorities, encoded));
         }
         ops.add(noted(ApiLists.json(Map.of("metadata", Map.of("annotations", Map.of(ANNOTATION, entries.sha256()))))));
-        return Decision.change("the stage has not come here yet", ops);
+        return Decision.change("this rotation stage has not been applied here yet", ops);
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        var later = new Content.Later("the authorities of the stage");
+        var later = new Content.Later("the CAs of the stage");
         var ops = new ArrayList<>(List.of(extensions(later)));
         if (RotationNote.keysIn(stage, fleet).contains(Rotation.Key.CLUSTER_CA)) {
             ops.add(clusterInfo(later));
             ops.addAll(published("", ""));
         }
         ops.add(noted(later));
-        return Decision.change("the stage has not come here yet", ops);
+        return Decision.change("this rotation stage has not been applied here yet", ops);
     }
 
     private static Op extensions(Content patch) {
         return ApiLists.merge(
-                "write the authorities into the ConfigMap extension-apiserver-authentication",
+                "write the CAs into the ConfigMap extension-apiserver-authentication",
                 EXTENSIONS.path(),
                 patch,
                 EXTENSIONS);
@@ -99,11 +99,11 @@ record AuthoritiesPublished(Rotation stage, String title) implements Step {
 
     private static Op clusterInfo(Content patch) {
         return ApiLists.merge(
-                "write the authorities into the ConfigMap cluster-info", CLUSTER_INFO.path(), patch, CLUSTER_INFO);
+                "write the CAs into the ConfigMap cluster-info", CLUSTER_INFO.path(), patch, CLUSTER_INFO);
     }
 
     private static Op noted(Content patch) {
-        return ApiLists.merge("note that the API has these authorities", EXTENSIONS.path(), patch, EXTENSIONS);
+        return ApiLists.merge("record that the API has these CAs", EXTENSIONS.path(), patch, EXTENSIONS);
     }
 
     private static List<Op> published(String authorities, String encoded) {
@@ -120,7 +120,7 @@ record AuthoritiesPublished(Rotation stage, String title) implements Step {
 
     private static Op await(String where, String list, String value) {
         return new Op.AwaitCondition(
-                "controller-manager has published the authorities in " + where,
+                "controller-manager has published the CAs in " + where,
                 "/api/v1/" + list,
                 List.of(),
                 0,

@@ -78,7 +78,7 @@ record PodsListed(Rotation stage) implements Step {
                                 .map(pod -> uid(pod) + "\n")
                                 .collect(Collectors.joining()));
         return Decision.change(
-                "the stage has not come here yet",
+                "this rotation stage has not been applied here yet",
                 NeededOps.written(LIST.path(), "0644", fleet.cells().content(list, Content::of)));
     }
 

@@ -157,8 +157,8 @@ record RotatedKey(Rotation.Key key) {
                 "rotation/" + this,
                 authority()
                         .flatMap(ca -> ca.given(fleet.cluster()))
-                        .map(given -> "the definition's authority "
-                                + CertificateText.read(CaFiles.read(given).certificate())
+                        .map(given -> "the definition's CA "
+                            + CertificateText.read(CaFiles.read(given).certificate())
                                         .get(0)
                                         .getSubjectX500Principal())
                         .orElse("made by kha for this rotation"),

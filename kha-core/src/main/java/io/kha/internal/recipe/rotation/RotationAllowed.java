@@ -58,7 +58,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
 
     @Override
     public String title() {
-        return "the cluster allows the stage";
+        return "the cluster is ready for this rotation stage";
     }
 
     @Override
@@ -107,7 +107,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                 var live = cluster.leaving().stream()
                         .filter(host -> joinsWait && ReadyWorkloads.isReady(Repairs.node(host, fleet)))
                         .toList();
-                var keep = live.isEmpty() ? "" : ", with " + live + " back in the cluster until this stage has ended";
+                var keep = live.isEmpty() ? "" : ", with " + live + " back in the cluster until this stage has finished";
                 return Decision.refused(WHERE, "these nodes have not left yet: " + leaving, applyFirst(fleet) + keep);
             }
             // a stage that was cut off may have to bring the API back
@@ -125,9 +125,9 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (!other.isEmpty()) {
             return Decision.refused(
                     WHERE,
-                    "the definition gives another authority than the rotation has begun with: "
+                    "the definition has a different CA than when the rotation began: "
                             + RotationNote.spelled(other, fleet),
-                    "end this rotation with the definition of its first stage, then rotate again");
+                    "finish this rotation with the definition that its first stage used, then rotate again");
         }
         if (note.map(RotationNote::keys).orElse(keys).contains(Rotation.Key.ETCD_CA)
                 && cluster.etcdMembers().contains(seen.host())) {
@@ -142,7 +142,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (note.isPresent() && !sameKeys(note.get())) {
             return Decision.refused(
                     WHERE,
-                    note.get().state(fleet) + ", but this call names " + RotationNote.spelled(keys, fleet),
+                    note.get().state(fleet) + ", but you named " + RotationNote.spelled(keys, fleet),
                     "all keys of a rotation go through its stages together: "
                             + note.get().remedy(fleet.cluster()));
         }
@@ -152,7 +152,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (note.isPresent() && note.get().next() != stage) {
             return Decision.refused(
                     WHERE,
-                    note.get().state(fleet) + ", so " + Remedy.spelled(stage, fleet) + " is out of turn",
+                    note.get().state(fleet) + ", so " + Remedy.spelled(stage, fleet)
+                            + " is not the next stage",
                     note.get().remedy(fleet.cluster()));
         }
         return note.map(last -> new RotationProven(last.stage()).decide(seen, fleet))
@@ -215,7 +216,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (!release.isMaintained() || (keys.contains(Rotation.Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
             return Decision.refused(
                     WHERE,
-                    "kha rotates authorities from Kubernetes 1.15 on, and service-account keys from 1.21 on",
+                    "kha rotates CAs from Kubernetes 1.15 on, and service-account keys from 1.21 on",
                     "upgrade first, or name other keys");
         }
         if (keys.contains(Rotation.Key.CLUSTER_CA)
@@ -228,13 +229,13 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (keys.contains(Rotation.Key.ETCD_CA) && cluster.etcd().existing().isPresent()) {
             return Decision.refused(
                     WHERE,
-                    "kha does not rotate the authority of an existing etcd",
+                    "kha does not rotate the CA of an existing etcd",
                     "leave " + Remedy.spelled(Rotation.Key.ETCD_CA, fleet)
                             + " out; to change the apiservers' credentials, give new ones to "
                             + Remedy.EXISTING_ETCD.in(fleet) + " and apply a plan");
         }
         if (seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()) {
-            return Decision.refused(WHERE, "a restore has not ended", "first " + Remedy.RESTORE.applied(cluster));
+            return Decision.refused(WHERE, "a restore has not finished", "first " + Remedy.RESTORE.applied(cluster));
         }
         if (Pending.upgrade(fleet)
                 || seen.get(Pending.UPGRADE.read()).exists()
@@ -243,7 +244,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                         .anyMatch(step -> !(step.decide(seen, fleet) instanceof Decision.Satisfied))) {
             return Decision.refused(
                     WHERE,
-                    "an upgrade, a change of settings or the renewal of expired certificates has to end before a rotation",
+                    "an upgrade, a change of settings or the renewal of expired certificates has to finish before a rotation",
                     applyFirst(fleet));
         }
         var flags = Stream.of(Kubeadm.Component.values())
@@ -269,13 +270,13 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
             return Optional.of(Decision.refused(
                     WHERE,
                     "no master has " + ca.key(),
-                    "leave this authority out; kha rotates only authorities whose keys the masters have"));
+                    "leave this CA out. kha rotates only CAs whose keys the masters have"));
         }
         if (ca.present(fleet).size() > 1) {
             return Optional.of(Decision.refused(
                     WHERE,
                     "the masters have different files " + ca.certificate(),
-                    "plan the definition, and mend its errors first"));
+                    "plan the definition, and fix its errors first"));
         }
         return ca.given(fleet.cluster())
                 .filter(given -> Stream.of(
@@ -284,8 +285,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                                 ca.present(fleet).containsKey(Content.of(text).sha256())))
                 .map(given -> Decision.refused(
                         WHERE,
-                        "the definition gives the authority that is in " + ca.certificate() + " already",
-                        "give the new authority in the definition; or none, and kha makes one"));
+                        "the definition gives the CA that is in " + ca.certificate() + " already",
+                        "set the new CA in the definition; or set no CA, and kha generates one"));
     }
 
     private static Decision otherNodes(Fleet fleet, Set<Rotation.Key> rotated) {

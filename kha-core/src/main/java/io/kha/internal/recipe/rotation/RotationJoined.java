@@ -47,6 +47,6 @@ public final class RotationJoined extends FixedReadsStep implements MaintenanceS
             ops.add(new StaticPods(fleet.cluster()).trustBundle(seen.host()));
         }
         ops.addAll(note.get().write(seen));
-        return Decision.change("the master has no note of the rotation", ops);
+        return Decision.change("the master has no state file for the rotation", ops);
     }
 }

@@ -65,7 +65,7 @@ public final class RotationKeysCopied extends NamedStep implements MaintenanceSt
                 : Decision.refused(
                         to.host().name(),
                         "these files are not the cluster's: " + String.join(", ", foreign),
-                        "move them away with their keys; kha never overwrites a CA");
+                        "move them away with their keys. kha never overwrites a CA");
     }
 
     @Override

@@ -27,7 +27,7 @@ record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) imple
 
     @Override
     public String title() {
-        return "the master has noted the " + (done ? "end" : "beginning") + " of the stage";
+        return "the master has recorded the " + (done ? "end" : "beginning") + " of the rotation stage";
     }
 
     @Override
@@ -43,6 +43,6 @@ record RotationNoted(Rotation stage, boolean done, Set<Rotation.Key> keys) imple
         List<Op> ops = due && Roles.isMaster(seen) // any other gets the note after its join
                 ? new RotationNote(note.map(RotationNote::keys).orElse(keys), stage, done).write(seen)
                 : List.of();
-        return Decision.of("the note is missing", ops);
+        return Decision.of("the rotation's state file does not record this yet", ops);
     }
 }

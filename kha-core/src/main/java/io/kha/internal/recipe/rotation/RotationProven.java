@@ -26,7 +26,7 @@ record RotationProven(Rotation stage) implements Step {
 
     @Override
     public String title() {
-        return "the host's certificates are those of the stage";
+        return "the host's certificates match the rotation stage";
     }
 
     @Override
@@ -53,8 +53,8 @@ record RotationProven(Rotation stage) implements Step {
                 : StaleMasters.refusal(fleet) // then the stage and its keys may be that master's
                         .orElseGet(() -> Decision.refused(
                                 seen.host().name(),
-                                "these files have not come through the stage " + Remedy.spelled(stage, fleet) + ": "
-                                        + String.join(", ", behind),
+                                "these files were not updated by the rotation stage " + Remedy.spelled(stage, fleet)
+                            + ": " + String.join(", ", behind),
                                 "remove " + RotationStep.MARKERS + "* on the host, and apply that stage again"));
     }
 

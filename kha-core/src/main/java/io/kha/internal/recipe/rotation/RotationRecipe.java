@@ -79,7 +79,7 @@ public final class RotationRecipe {
         if (stage == Rotation.DISTRUST_OLD) {
             var files = new RotationCleared(StepId.STAGE_CLEARED.in(stage), "the rotation's files are gone", files());
             var note = new RotationCleared(
-                    StepId.STAGE_OVER.in(stage), "the rotation's note is gone", List.of(Notes.ROTATION));
+                    StepId.STAGE_OVER.in(stage), "the rotation's state file is removed", List.of(Notes.ROTATION));
             all.addAll(List.of(on(Cluster::hosts, files), on(Cluster::masters, note)));
         }
         return Recipe.of(Order.inTurn(List.of(), all));
@@ -105,7 +105,7 @@ public final class RotationRecipe {
         if (stage == Rotation.TRUST_BOTH) {
             ALL.forEach(key -> all.add(on(
                     Cluster::masters,
-                    new RotationStep(stage, key.step(), "the master has the new key aside", work -> work.make(key)))));
+                    new RotationStep(stage, key.step(), "the new key is stored on the master, but not used yet", work -> work.make(key)))));
         }
         if (stage == Rotation.ISSUE_NEW) {
             all.add(on(
@@ -117,14 +117,14 @@ public final class RotationRecipe {
                     new RotationStep(
                             stage,
                             StepId.STAGE_CERTIFICATES,
-                            "the node has new certificates of kha's",
+                            "the certificates that kha issues for the node are reissued",
                             RotationWork::certificates)));
         }
         if (stage == Rotation.DISTRUST_OLD) {
             all.add(on(
                     oneMaster,
                     new RotationStep(
-                            stage, StepId.STAGE_TOKENS, "Secrets have tokens of the new key", RotationWork::tokens)));
+                            stage, StepId.STAGE_TOKENS, "token Secrets are signed with the new key", RotationWork::tokens)));
         }
         var state =
                 switch (stage) {
@@ -161,7 +161,7 @@ public final class RotationRecipe {
                     new RotationStep(
                             stage,
                             StepId.STAGE_TIMER,
-                            "the timer's snapshots tell that the keys have changed",
+                            "scheduled snapshots record that the keys have changed",
                             work -> TimerFiles.rotated(work.seen()))));
         }
         return all;

@@ -94,7 +94,7 @@ record RotationStep(Rotation stage, StepId step, String title, Function<Rotation
         return ops.isEmpty()
                 ? Decision.satisfied()
                 : Decision.change(
-                        "the stage has not come here yet",
+                        "this rotation stage has not been applied here yet",
                         Stream.concat(ops.stream(), marker.stream()).toList());
     }
 }

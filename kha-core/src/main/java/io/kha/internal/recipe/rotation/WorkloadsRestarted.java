@@ -111,10 +111,9 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
         if (owned.isEmpty() && !left.isEmpty()) {
             return Decision.refused(
                     "rotation",
-                    "these pods still run with the credentials of their start: "
+                    "these pods still use the credentials that they started with: "
                             + left.stream().map(ObjectConditions::name).collect(Collectors.joining(", ")),
-                    "delete the pods, or wait for their end, then apply the stage again; a pod that reads the files anew, or does not"
-                            + " use them, can get the annotation io.kha/reloads-credentials=true");
+                    "delete the pods or wait until they finish, then apply the stage again; if a pod reloads its token and CA files or does not use them, give it the annotation io.kha/reloads-credentials=true");
         }
         // Every run of a stage sends the same patch. The digest tells stages apart, whatever the clock does.
         var annotation = Map.of(
@@ -127,7 +126,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
         var patch = ApiLists.json(Map.of("spec", Map.of("template", Map.of("metadata", annotation))));
         return left.isEmpty()
                 ? Decision.satisfied()
-                : Decision.change("pods run with the credentials of their start", ops(owned, patch, fleet.cluster()));
+                : Decision.change("pods still use the credentials that they started with", ops(owned, patch, fleet.cluster()));
     }
 
     /** The workloads that have such pods now. */
@@ -147,8 +146,9 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
                 .map(ObjectConditions::name)
                 .collect(Collectors.joining(", "));
         var reason = bare.isEmpty()
-                ? "the stage has not come here yet"
-                : "no workload restarts these pods, so the stage cannot end while they run: " + bare;
+                ? "this rotation stage has not been applied here yet"
+                : "no workload controller restarts these pods, so the rotation stage cannot finish while they run: "
+                            + bare;
         return Decision.change(reason, ops(pods, later, fleet.cluster()));
     }
 
@@ -172,7 +172,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
                     cluster)));
         }
         ops.add(await(
-                "the workloads' earlier pods have ended; with the strategy OnDelete you have to delete them",
+                "the workloads' old pods have terminated (with the update strategy OnDelete, you have to delete them)",
                 PodsListed.RUNNING.path(),
                 patch instanceof Content.Later
                         ? List.of()

@@ -33,7 +33,7 @@ public final class BoundDocker {
                         Problem.warning(
                                 String.join(", ", hosts),
                                 "the restart of containerd also restarts Docker and its containers, because docker.service depends on containerd.service",
-                                "to spare them, run `systemctl edit --full docker.service` there, and name containerd.service in Wants= in place of BindsTo=, Requires= or PartOf="));
+                                "to keep the containers running, run `systemctl edit --full docker.service` there, and name containerd.service in Wants= in place of BindsTo=, Requires= or PartOf="));
     }
 
     private static boolean isBound(String shown) {

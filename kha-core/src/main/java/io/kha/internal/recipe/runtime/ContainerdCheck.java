@@ -35,7 +35,7 @@ public final class ContainerdCheck extends NamedCheck {
     private Optional<Finding> finding(Seen seen, Cluster cluster) {
         var name = seen.host().name();
         var refusal = ContainerdNeed.refusal(seen, cluster).map(Decision.Refused.class::cast);
-        var remedy = refusal.map(Decision.Refused::remedy).orElse("apply a plan, which sends the programs");
+        var remedy = refusal.map(Decision.Refused::remedy).orElse("apply a plan, which sends the binaries");
         var sent = SentPrograms.of(seen);
         return Stream.of(RuntimeProject.values())
                 .flatMap(project -> sent.missing(project, seen).stream())

@@ -29,7 +29,7 @@ public final class ContainerdHolds extends NamedCheck {
         return Symptom.differences(fleet.answering(hosts(fleet.cluster())).stream()
                 .filter(host -> ContainerdSet.mayBeTakenBack(fleet.seen(host), fleet))
                 .flatMap(host -> fault(fleet.seen(host), fleet).stream()
-                        .map(what -> error(host.name(), what, "apply the cluster")))
+                        .map(what -> error(host.name(), what, "apply the definition")))
                 .toList());
     }
 
@@ -41,7 +41,7 @@ public final class ContainerdHolds extends NamedCheck {
         }
         return seen.get(ContainerdRestarted.DUE).exists()
                 ? Optional.of(
-                        "a change of containerd's settings did not end, so it may run with others than its files have")
+                        "a change of containerd's settings did not finish, so its running settings may differ from its files")
                 : Optional.empty();
     }
 }

@@ -147,8 +147,8 @@ public final class ContainerdNeed {
                 .map(unit -> refused(
                         seen,
                         lack(seen, cluster) + ", and Docker on this host would use the containerd that kha sends",
-                        "install containerd " + oldest(cluster) + " or later from where the host has Docker; or, if"
-                                + " nothing needs Docker, run `systemctl disable --now docker.socket docker.service`"));
+                        "install containerd " + oldest(cluster)
+                            + " or later from the same source as Docker; or, if nothing needs Docker, run `systemctl disable --now docker.socket docker.service`"));
     }
 
     /** What no package has brought is in the way of kha's files, or would hide them. */
@@ -156,8 +156,8 @@ public final class ContainerdNeed {
         if (!seen.unit(SERVICE).exists() && hasProgram(seen)) {
             return Optional.of(refused(
                     seen,
-                    "the host has the program containerd, but no unit " + SERVICE,
-                    "add the unit; or remove the program, and kha installs containerd"));
+                    "the host has the containerd binary, but no unit " + SERVICE,
+                    "add the unit; or remove the binary, and kha installs containerd"));
         }
         var found = Stream.concat(
                         Stream.of(Read.file(ADMINISTRATORS_UNIT), Read.text(UNIT))

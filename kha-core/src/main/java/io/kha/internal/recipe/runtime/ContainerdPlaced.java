@@ -160,7 +160,7 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
             return Optional.of("containerd's unit is missing or differs");
         }
         return unit.isActive() && !unit.digest().equals(digest(sent))
-                ? Optional.of("containerd has not been restarted with its new programs")
+                ? Optional.of("containerd has not been restarted with its new binaries")
                 : Optional.empty();
     }
 

@@ -200,12 +200,12 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
     private static Decision otherRoot(Seen seen, Fleet fleet, String has, String wanted) {
         return Decision.refused(
                 seen.host().name(),
-                "containerd has the node's images and containers in " + has + ", and would lose them with the folder "
-                        + wanted,
+                "containerd has the node's images and containers in " + has
+                            + ", and would lose them with the directory " + wanted,
                 "set system.containerd.root to " + has
-                        + (fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "")
-                        + "; or let the host join anew: a worker after "
-                        + Remedy.RESET_HOSTS.in(fleet) + ", a master after an apply that has it in "
-                        + Remedy.LEAVING.in(fleet));
+                            + (fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "")
+                            + "; or reset the host and let it join again (reset a worker with "
+                            + Remedy.RESET_HOSTS.in(fleet) + ", and a master by applying with it in "
+                            + Remedy.LEAVING.in(fleet) + ")");
     }
 }

@@ -56,6 +56,6 @@ public final class DockerIpc extends FixedReadsStep {
             }
             ops.add(NeededOps.written(Notes.DOCKER_IPC, "0644", Content.of("")));
         }
-        return Decision.of("Docker's default does not allow it", ops);
+        return Decision.of("Docker's default IPC mode is not shareable", ops);
     }
 }

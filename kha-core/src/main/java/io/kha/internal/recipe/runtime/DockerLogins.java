@@ -46,8 +46,9 @@ public record DockerLogins(Cluster cluster) {
                         && !seen.file(LoginFiles.DOCKER).exists()
                 ? Optional.of(Decision.refused(
                         seen.host().name(),
-                        kubelet() + " is not kha's, and the definition's logins would replace it",
-                        "add its logins to the definition, and remove the file"))
+                        kubelet()
+                            + " was not written by kha, and the definition's registry credentials would replace it",
+                        "add the file's registry credentials to the definition, and remove the file"))
                 : Optional.empty();
     }
 

@@ -88,8 +88,8 @@ final class DropIns {
             if (new TomlText(each.getValue()).value("root").isPresent()) {
                 return refused(
                         seen,
-                        path + " sets containerd's folder, and a change of it would lose the node's pods",
-                        "set the folder in system.containerd.root");
+                        path + " sets containerd's root directory, and changing it would lose the node's pods",
+                        "set the directory in system.containerd.root");
             }
             if (CRI.matcher(each.getValue()).find() && isVersion1(seen, cluster)) {
                 return refused(

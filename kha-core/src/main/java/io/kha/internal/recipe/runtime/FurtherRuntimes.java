@@ -54,11 +54,10 @@ final class FurtherRuntimes {
             all.add(new Problem(
                     isDefault && !installs && what.startsWith("/") ? Problem.Severity.ERROR : Problem.Severity.WARNING,
                     seen.host().name(),
-                    "the runtime " + name + " lacks its program "
-                            + places(what).get(0).path()
+                    "the runtime " + name + " lacks its binary " + places(what).get(0).path()
                             + (installs ? "; unless a package of this plan brings it, " : ", so ")
                             + (isDefault ? "no new pod starts" : "pods of its RuntimeClass do not start"),
-                    "correct system.containerd.runtimes, or install the program, for example by system.packages"));
+                    "correct system.containerd.runtimes, or install the binary, for example by system.packages"));
         });
         new TomlText(isNode ? seen.text(ContainerdConfig.PATH) : "")
                 .added().stream()

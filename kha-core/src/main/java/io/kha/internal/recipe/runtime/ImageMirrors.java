@@ -155,7 +155,8 @@ public final class ImageMirrors extends NamedStep {
             if (other.isPresent()) {
                 return Decision.refused(
                         seen.host().name(),
-                        CONFIGURATION + " has " + other.get() + ", and containerd takes no other mirrors beside it",
+                        CONFIGURATION + " has " + other.get()
+                            + ", and containerd accepts no other mirrors together with that setting",
                         "move these settings to files in " + ContainerdRegistries.FOLDER
                                 + " (containerd's documentation: registry configuration), and remove them from "
                                 + CONFIGURATION);

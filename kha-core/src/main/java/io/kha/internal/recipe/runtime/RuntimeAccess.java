@@ -76,8 +76,8 @@ public record RuntimeAccess(ContainerRuntime runtime, Optional<HttpProxy> proxy,
                 ? ImageMirrors.notRegular(seen, ContainerdConfig.PATH)
                 : Optional.of(Decision.refused(
                         seen.host().name(),
-                        ContainerdConfig.PATH + " already has a login for " + String.join(", ", twice),
-                        "remove the login there or from the definition"));
+                        ContainerdConfig.PATH + " already has credentials for " + String.join(", ", twice),
+                        "remove the credentials from that file or from the definition"));
     }
 
     /** Writes the files and restarts the runtime; empty if the runtime runs with them. */
@@ -136,7 +136,7 @@ public record RuntimeAccess(ContainerRuntime runtime, Optional<HttpProxy> proxy,
         return "the host's settings differ from the definition's: "
                 + proxy.map(HttpProxy::toString).orElse("no proxy") + ", "
                 + (logins.isEmpty()
-                        ? "no logins"
+                        ? "no registry credentials"
                         : logins.entrySet().stream()
                                 .map(each ->
                                         each.getKey() + " as " + each.getValue().user())

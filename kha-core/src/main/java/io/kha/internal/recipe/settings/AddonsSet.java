@@ -35,8 +35,8 @@ import java.util.Optional;
 public final class AddonsSet extends SettingsStep implements Reviewer {
     private static final Decision KUBE_PROXY_RUNS = Decision.refused(
             "serviceProxy",
-            "the cluster runs kube-proxy, and kha does not take it from a running cluster, which breaks connections",
-            "remove serviceProxy; or let the network take over as its manual says, run `kubectl -n kube-system delete daemonset kube-proxy`, then plan again");
+            "the cluster runs kube-proxy, and kha does not remove it from a running cluster, because that breaks connections",
+            "remove serviceProxy; or turn on the CNI plugin's kube-proxy replacement as its manual says, run `kubectl -n kube-system delete daemonset kube-proxy`, then plan again");
 
     public AddonsSet() {
         super(
@@ -142,7 +142,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
             return List.of();
         }
         var rewrites = "kubeadm " + cluster.kubernetes()
-                + " writes the DaemonSet anew with the settings, and takes back your changes of ";
+                            + " rewrites the DaemonSet with the settings, and reverts your changes to ";
         var remedy =
                 "save them with `kubectl -n kube-system get DaemonSet kube-proxy -o yaml`, and make them again after the apply";
         try {

@@ -151,7 +151,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
                 .equals(port)) {
             return Optional.of(Decision.refused(
                     "kubeadm",
-                    "the apiserver's flag secure-port differs from bindPort, which a running cluster keeps",
+                    "the apiserver's flag secure-port differs from bindPort, which cannot change in a running cluster",
                     "remove the flag"));
         }
         var kept = KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.APISERVER)

@@ -65,7 +65,7 @@ public final class DefinedFilesCheck extends NamedCheck {
                     var how = seen.get(DefinedFiles.read(path, file)).exists()
                             ? " has another content, mode or owner than defined"
                             : " is missing";
-                    findings.add(error(host.name(), path + how, "apply the cluster"));
+                    findings.add(error(host.name(), path + how, "apply the definition"));
                 }
             });
             if (cluster.masters().contains(host)) {
@@ -75,15 +75,15 @@ public final class DefinedFilesCheck extends NamedCheck {
                                 host.name(),
                                 UnitProgram.valueOf(program.name())
                                         + " is not started with the definition's files and their flags",
-                                "apply the cluster; if the plan has no changes, take back the edits by hand in "
-                                        + start(program, cluster).path())));
+                                "apply the definition; if the plan has no changes, revert the manual edits in "
+                            + start(program, cluster).path())));
                 Patches.TARGETS.stream()
                         .filter(pod -> Patches.differ(
                                 seen.text(Apiservers.manifest(pod).path()), cluster, pod))
                         .forEach(pod -> findings.add(error(
                                 host.name(),
                                 "the manifest of " + pod + " was not written with the definition's patches",
-                                "apply the cluster")));
+                                "apply the definition")));
             }
         }
         return Symptom.differences(findings);

@@ -44,7 +44,7 @@ public final class DroppedFilesRemoved extends FixedReadsStep implements Mainten
             return Decision.refused(
                     seen.host().name(),
                     "system.files no longer has " + String.join("; ", needed),
-                    "keep the file in system.files, or remove what names it");
+                    "keep the file in system.files, or remove the setting that refers to it");
         }
         // The note comes first: a file that is noted and no longer listed would be deleted.
         return Decision.of(

@@ -40,7 +40,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
     KEYS(StepId.ENCRYPTION_KEYS, "the apiserver has the definition's keys and no other"),
     FIRST(StepId.ENCRYPTION_FIRST, "the apiserver encrypts with the first key"),
     REWRITTEN(StepId.ENCRYPTION_REWRITTEN, "all Secrets are encrypted with the first key"),
-    ENDED(StepId.ENCRYPTION_ENDED, "the master no longer notes that Secrets have to be stored again");
+    ENDED(StepId.ENCRYPTION_ENDED, "the master's marker file for re-encrypting Secrets is removed");
 
     private final String id;
     private final String title;
@@ -95,7 +95,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
                     case REWRITTEN -> rewritten(seen, fleet);
                     case ENDED ->
                         Decision.of(
-                                "the Secrets are stored again",
+                                "the Secrets are re-encrypted",
                                 isRewritten(fleet)
                                         ? NeededOps.removed(seen, REWRITE.read().path())
                                         : List.of());
@@ -108,11 +108,11 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
     private static Decision rewritten(Seen seen, Fleet fleet) {
         var note = REWRITE.read().path();
         if (!Roles.isMaster(seen)) {
-            return Decision.of("the host joins after the Secrets are stored again", NeededOps.removed(seen, note));
+            return Decision.of("the host joins after the Secrets are re-encrypted", NeededOps.removed(seen, note));
         }
         return EncryptionFile.isRewriteNoted(fleet) && isFirstMaster(seen, fleet) && !isRewritten(fleet)
                 ? Decision.change(
-                        "the first key has changed",
+                        "the first encryption key has changed",
                         rewrite(seen, fleet),
                         NeededOps.written(note, "0644", Content.of("done\n")))
                 : Decision.satisfied();
@@ -139,7 +139,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
             return Decision.refused(
                     "kubeadm.encryptionKeys",
                     "the definition drops " + String.join(", ", dropped) + ", with which apiservers still encrypt",
-                    "keep that key in encryptionKeys, behind the key that is to encrypt; drop it in a later apply");
+                    "keep that key in encryptionKeys, listed after the new key, and remove it in a later apply");
         }
         var ops = new ArrayList<Op>();
         // A restore can bring Secrets of any key back, so no earlier rewrite counts.
@@ -176,7 +176,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
                     "plan again when the API answers and no upgrade is due");
         }
         ops.add(0, REWRITE.begin());
-        return Decision.change(first + " does not encrypt yet", ops);
+        return Decision.change("the apiserver does not encrypt with " + first + " yet", ops);
     }
 
     private static boolean isFirstMaster(Seen seen, Fleet fleet) {

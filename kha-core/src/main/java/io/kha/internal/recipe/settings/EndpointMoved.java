@@ -77,7 +77,7 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
             return Optional.of(Decision.refused(
                     "endpoint",
                     "a move of the endpoint needs all nodes, and some are leaving",
-                    "take them out first, by an apply with the present endpoint"
+                    "remove the leaving nodes first, by an apply with the present endpoint"
                             + inUse(seen, fleet)
                                     .findFirst()
                                     .map(former -> " " + former)
@@ -93,8 +93,7 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
                     "endpoint",
                     "the cluster of " + seen.host() + " has a proxy on every node at " + proxy.get()
                             + ", and cannot move to another endpoint",
-                    "keep the endpoint nodeProxy; a load balancer for users needs only its name in kubeadm.certSans."
-                            + " If that is not your cluster, take the host out of the definition"));
+                    "keep the endpoint nodeProxy. A load balancer for users needs only its name in kubeadm.certSans. If that is not your cluster, take the host out of the definition"));
         }
         var keepalived = seen.text(KeepalivedRuns.config(seen));
         return inUse(seen, fleet)
@@ -109,11 +108,11 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
                         ? Decision.refused(
                                 "endpoint",
                                 "the cluster has no endpoint yet, and cannot get one together with further masters",
-                                "add the endpoint and apply; then add the masters")
+                                "add the endpoint and apply, then add the masters")
                         : Decision.refused(
                                 "endpoint",
                                 "the VIP " + former + " can only move to another VIP with the same port",
-                                "change the VIP's address alone"));
+                                "change only the VIP's address"));
     }
 
     @Override

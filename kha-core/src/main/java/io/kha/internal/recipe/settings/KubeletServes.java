@@ -30,7 +30,7 @@ public final class KubeletServes extends NamedStep implements BatchedStep {
     private final KubeletSet settings = new KubeletSet();
 
     public KubeletServes() {
-        super(StepId.SETTINGS_KUBELET_CERTIFICATE, "the kubelet serves with a certificate of the cluster's authority");
+        super(StepId.SETTINGS_KUBELET_CERTIFICATE, "the kubelet serves with a certificate of the cluster's CA");
     }
 
     @Override

@@ -36,7 +36,7 @@ import java.util.TreeMap;
 public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
     private static final String WOULD_FAIL =
             "once the apiservers check the kubelets' certificates, logs and exec would fail ";
-    private static final String FIRST = " in an apply of its own, and turn the certificates on afterwards";
+    private static final String FIRST = " in a separate apply, and turn the kubelet serving certificates on afterwards";
 
     public KubeletsKnown() {
         super(StepId.SETTINGS_KUBELETS_KNOWN, "every kubelet can get a serving certificate");
@@ -63,7 +63,8 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 .toList();
         if (!absent.isEmpty()) {
             return refused(
-                    WOULD_FAIL + "on these hosts, which do not answer and so get none: " + String.join(", ", absent),
+                    WOULD_FAIL + "on these hosts, which do not answer and so get no serving certificate: "
+                            + String.join(", ", absent),
                     Repairs.wayBackAmong(Where.nodes(fleet.cluster()), fleet));
         }
         // The kubelets restart before the endpoint moves.
@@ -76,7 +77,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
         return fleet.answers(Fleet.API)
                 ? ofNodes(fleet)
                 : refused(
-                        "kha has to see that it knows every node, but the API does not answer, or kha-k8s is not on the class path",
+                        "kha has to check that the definition lists every node, but the API does not answer, or kha-k8s is not on the class path",
                         "add kha-k8s, or bring the API back" + FIRST);
     }
 
@@ -101,8 +102,8 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 ? Decision.satisfied()
                 : refused(
                         WOULD_FAIL
-                                + "on these nodes, which are neither masters nor workers of the definition and so get none: "
-                                + String.join(", ", others.keySet()),
+                            + "on these nodes, which are neither masters nor workers of the definition and so get no serving certificate: "
+                            + String.join(", ", others.keySet()),
                         "remove these nodes first: by an apply that has them in " + Remedy.LEAVING.in(fleet)
                                 + ", or by `kubectl drain`, `kubeadm reset` and `kubectl delete node`."
                                 + " They can come back as workers of the definition");
@@ -123,7 +124,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
         return fleet.answering(Where.nodes(fleet.cluster())).stream()
                 .filter(node -> Roles.isNode(fleet.seen(node)))
                 .<Op>map(node -> new Op.Await(
-                        "the kubelet of " + node + " answers with a certificate of the cluster's authority",
+                        "the kubelet of " + node + " answers with a certificate of the cluster's CA",
                         Awaiting.NODE.by(Apiservers.get(Kubeconfig.ADMIN, server(node, fleet), "/healthz")),
                         Duration.ofMinutes(2),
                         Duration.ofSeconds(1)))

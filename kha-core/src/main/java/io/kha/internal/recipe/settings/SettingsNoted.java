@@ -27,7 +27,7 @@ public final class SettingsNoted extends NamedStep implements MaintenanceStep {
 
     /** A host that joins before the drains of {@code policies} gets the kubelet's new fields at once, so that it needs no drain itself. */
     public SettingsNoted(DrainingStep policies) {
-        super(StepId.SETTINGS_NOTED, "a joining host has noted its settings");
+        super(StepId.SETTINGS_NOTED, "a joining host has recorded its settings");
         this.policies = policies;
     }
 

@@ -41,7 +41,7 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
             "imageRepository=k8s.gcr.io");
 
     public SettingsRecovered() {
-        super(StepId.SETTINGS_RECOVERED, "the node has noted the settings in force");
+        super(StepId.SETTINGS_RECOVERED, "the node has a record of the settings in effect");
     }
 
     @Override
@@ -74,7 +74,7 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
         return SettingLines.in(text, cluster)
                 .filter(stored -> !stored.lines(SettingGroup.ENDPOINT).isEmpty())
                 .map(stored -> Decision.of(
-                        "the founder is gone, and kubeadm's ConfigMaps differ from the definition",
+                        "the master that bootstrapped the cluster is gone, and kubeadm's ConfigMaps differ from the definition",
                         notes(stored, seen, fleet)))
                 .orElse(Decision.satisfied());
     }

@@ -126,7 +126,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         if (!lasting.isEmpty()) {
             return Decision.refused(
                     "kubeadm",
-                    "the definition changes a network, a domain or a name that a running cluster keeps: "
+                    "the definition changes a network, a domain or a name that cannot change in a running cluster: "
                             + String.join(", ", lasting),
                     "keep these flags and fields as they were");
         }
@@ -138,7 +138,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                     "kubernetes",
                     lost
                             ? "an upgrade cannot begin while " + seen.host().name() + " lacks " + NodeFiles.KUBELET_PATH
-                            : "the definition has another version together with " + reason,
+                            : "the definition changes the Kubernetes version together with " + reason,
                     "apply the " + (lost ? "repair" : "settings") + " and the version one after the other"
                             + VersionSkew.running(now)
                                     .map(running -> ", first with " + Remedy.SET_VERSION.in(fleet, running))

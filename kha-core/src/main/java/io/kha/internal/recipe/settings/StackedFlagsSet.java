@@ -43,7 +43,7 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
     public StackedFlagsSet() {
         super(
                 StepId.STACKED_FLAGS,
-                "the member of etcd has its flags",
+                "the etcd member has its flags",
                 Lists.with(StackedFlags.READS, new Read.Unit(Names.KUBELET), UNFINISHED.read(), PATCHES.read()));
     }
 
@@ -65,7 +65,7 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
         if (patched && Pending.upgrade(fleet)) {
             return Decision.refused(
                     "kubernetes",
-                    "the definition has another version together with other patches of etcd",
+                    "the definition changes the Kubernetes version and etcd's patches at the same time",
                     "apply the patches and the version one after the other");
         }
         var minor = Release.of(cluster).stackedEtcd();

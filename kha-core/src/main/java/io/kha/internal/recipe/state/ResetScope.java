@@ -81,8 +81,8 @@ public record ResetScope(Host host, List<String> lines) {
                 .map(
                         paths -> Decision.refused(
                                 host.name(),
-                                "the reset would delete files on what is mounted at " + paths,
-                                "unmount that on the host (umount --lazy, if it is in use), then plan again; all files on it stay, also those of the cluster"))
+                                "the reset would delete files on the file system mounted at " + paths,
+                                "unmount it on the host (umount --lazy, if it is in use), then plan again. All files on it stay, including the cluster's files"))
                 .or(
                         () -> paths("through")
                                 .map(
@@ -90,7 +90,7 @@ public record ResetScope(Host host, List<String> lines) {
                                                 host.name(),
                                                 "the reset would delete files on another mount, to which the link "
                                                         + link + " leads",
-                                                "remove the link on the host, then plan again; the cluster's keys stay on that mount until you delete them")))
+                                                "remove the link on the host, then plan again. The cluster's keys stay on that mount until you delete them")))
                 .or(
                         () -> unmounted()
                                 .map(
@@ -118,7 +118,7 @@ public record ResetScope(Host host, List<String> lines) {
                                                 host.name(),
                                                 "etcd's data is not in " + folder
                                                         + ", so the reset does not delete it; it may be on a disk that is not mounted",
-                                                "if there is such a disk, mount it and plan again, or erase it yourself: it has the cluster's Secrets")));
+                                                "if there is such a disk, mount it and plan again, or erase it yourself, because it contains the cluster's Secrets")));
                 KubeletState.otherRoot(fleet.cluster())
                         .filter(folder -> Where.isNode(fleet.cluster(), host)
                                 || fleet.cluster().leaving().contains(host))
@@ -126,17 +126,17 @@ public record ResetScope(Host host, List<String> lines) {
                                 host.name(),
                                 "the reset does not empty the kubelet's root-dir " + folder
                                         + ", where pods' volumes and Secrets stay mounted",
-                                "restart the host after the reset, and then delete that folder")));
+                                "restart the host after the reset, and then delete that directory")));
                 scope.paths("boot")
                         .ifPresent(network -> warnings.add(Problem.warning(
                                 host.name(),
-                                "parts of " + network + " can stay at work in the kernel until the host boots",
-                                "reboot the host after the reset; until then it can only join this cluster again")));
+                                "parts of " + network + " can stay active in the kernel until the host reboots",
+                                "reboot the host after the reset. Until then it can only join this cluster again")));
                 scope.paths("link")
                         .ifPresent(links -> warnings.add(Problem.warning(
                                 host.name(),
-                                "the reset removes the links " + links + ", but not the folders that they lead to",
-                                "delete the cluster's keys and data in these folders yourself after the reset")));
+                                "the reset removes the links " + links + ", but not the directories that they lead to",
+                                "delete the cluster's keys and data in these directories yourself after the reset")));
             }
         }
         return warnings;

@@ -95,8 +95,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
     }
 
     public String state(Fleet fleet) {
-        return "the rotation of " + spelled(keys, fleet) + " has " + (done ? "ended" : "begun") + " the stage "
-                + Remedy.spelled(stage, fleet);
+        return "the rotation of " + spelled(keys, fleet) + " has " + (done ? "finished" : "begun")
+                            + " the stage " + Remedy.spelled(stage, fleet);
     }
 
     public static List<String> spelled(Collection<Rotation.Key> keys, Fleet fleet) {
@@ -126,9 +126,9 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
             }
             for (var step : plan.steps()) {
                 if (!note.isOver() && Trait.NEEDS_ONE_AUTHORITY.isOf(step.id())) {
-                    plan.postpone(step.id(), "the rotation has to end first", remedy);
+                    plan.postpone(step.id(), "the rotation has to finish first", remedy);
                 } else if (note.hasTwoSigners() && Trait.NEEDS_ONE_SIGNER.isOf(step.id())) {
-                    plan.postpone(step.id(), "the rotation's stage has to end first", remedy);
+                    plan.postpone(step.id(), "the rotation's stage has to finish first", remedy);
                 }
             }
             return List.of(Problem.warning("rotation", note.state(plan.fleet()), remedy));
@@ -157,8 +157,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return Apiservers.existing(fleet).stream()
                 .flatMap(master -> Pending.runningVersion(fleet.seen(master), fleet.cluster()).stream())
                 .findFirst()
-                .map(version -> "set " + Remedy.SET_VERSION.in(fleet, version) + " until the rotation ends, and apply "
-                        + Remedy.NEW_PLAN.in(fleet));
+                .map(version -> "set " + Remedy.SET_VERSION.in(fleet, version)
+                            + " until the rotation finishes, and apply " + Remedy.NEW_PLAN.in(fleet));
     }
 
     /** The definition with which a master's units run: with the signer apart, while the cluster has two authorities. */

@@ -90,7 +90,7 @@ record SysctlKernel(Seen now, Cluster cluster) {
                     && !NO_NUMBER.matcher(name).matches()
                     && !printed(value).equals(has)
                     && !printed(value).matches(numbers)) {
-                faults.add(name + " takes a value such as " + has + ", not " + value);
+                faults.add(name + " expects a value such as " + has + ", not " + value);
             }
         });
         return faults.isEmpty()
@@ -114,7 +114,7 @@ record SysctlKernel(Seen now, Cluster cluster) {
                         Problem.warning(
                                 now.host().name(),
                                 "the kernel does not have " + String.join(", ", names) + " yet",
-                                "check the spelling: an interface gets its settings when it appears, and others have to come with the plan's modules or packages"));
+                                "check the spelling. The settings of a network interface are applied when it appears. Other settings must come from a module or package in this plan"));
     }
 
     /** The kernel separates the numbers of one value by tabs. */

@@ -63,7 +63,7 @@ public final class SystemHolds extends NamedCheck {
                     findings.add(
                             error(host.name(), fault.get().what(), fault.get().remedy()));
                 } else if (decision instanceof Decision.Change change) {
-                    findings.add(error(host.name(), change.reason(), "apply the cluster"));
+                    findings.add(error(host.name(), change.reason(), "apply the definition"));
                 } else if (decision instanceof Decision.Refused refused) {
                     findings.add(error(host.name(), refused.what(), refused.remedy()));
                 }

@@ -93,8 +93,8 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
             }
             var differs = !SysctlKernel.printed(now).equals(SysctlKernel.printed(value));
             if (name.equals(APPARMOR.key()) && now.equals("1") && value.equals("0")) {
-                reasons.add("with " + name + " = 1, AppArmor keeps a container's processes from signalling each other;"
-                        + " containers that run already are mended by their next start");
+                reasons.add("with " + name
+                            + " = 1, AppArmor keeps a container's processes from signalling each other. Running containers get the fix when they next start");
             } else if (differs) {
                 reasons.add(name + " is " + (now.isEmpty() ? "not set" : now) + ", not " + value);
             }
@@ -121,7 +121,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
                         : NeededOps.text(seen, FILE.path(), text(wanted)));
         return Decision.of(
                 reasons.isEmpty()
-                        ? "a boot would not make the definition's kernel settings"
+                        ? "the definition's kernel settings would not be applied at boot"
                         : String.join("; ", reasons),
                 ops);
     }

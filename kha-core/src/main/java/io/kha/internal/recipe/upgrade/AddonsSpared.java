@@ -93,12 +93,13 @@ public final class AddonsSpared extends FixedReadsStep implements MaintenanceSte
                 ? Stream.empty()
                 : Stream.of(Problem.warning(
                         addon.name(),
-                        "kubeadm " + cluster.kubernetes() + " takes back your changes of " + String.join(", ", lost),
+                        "kubeadm " + cluster.kubernetes() + " reverts your changes to "
+                            + String.join(", ", lost),
                         "save them with `kubectl -n kube-system get " + addon.kind() + ",ConfigMap " + addon.name()
                                 + " -o yaml`, and make them again after the apply"
                                 + (addon.name().equals("coredns")
                                                 && !cluster.dns().equals(Dns.defaults())
-                                        ? "; what the definition's dns says, the apply sets again at its end"
+                                        ? ". The apply itself restores the settings under dns in the definition"
                                         : "")));
     }
 }

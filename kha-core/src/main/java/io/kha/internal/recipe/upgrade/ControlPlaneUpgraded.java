@@ -138,8 +138,8 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
             if (!programs.equals(cluster.kubernetes().toString())) {
                 return Optional.of(Decision.refused(
                         "programs",
-                        "the programs are those of Kubernetes " + programs + ", not " + cluster.kubernetes(),
-                        "give programs and images of the new version"));
+                        "the binaries are for Kubernetes " + programs + ", not " + cluster.kubernetes(),
+                        "provide binaries and images of the new version"));
             }
         }
         return Optional.empty();

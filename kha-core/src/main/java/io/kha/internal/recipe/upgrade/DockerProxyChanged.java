@@ -68,7 +68,7 @@ public final class DockerProxyChanged extends DrainingStep {
                 .flatMap(member -> fleet.answering(members).size() < members.size()
                         ? Optional.of(Decision.refused(
                                 "etcd",
-                                "a restart of Docker stops a member, and some members do not answer",
+                                "a restart of Docker stops an etcd member, and some members do not answer",
                                 Repairs.wayBackAmong(members, fleet)))
                         : member.strangers(seen));
     }

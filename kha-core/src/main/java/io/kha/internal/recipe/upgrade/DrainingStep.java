@@ -114,7 +114,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
         if (reason.isEmpty()) {
             var forget = gates.forget(seen, fleet.cluster());
             return !forget.isEmpty() && DrainGates.arePostponed(seen.host(), fleet)
-                    ? Decision.change("the node's gates follow at the end of its repair", forget)
+                    ? Decision.change("the node's gates run when its repair is finished", forget)
                     : gates.rest(seen, fleet.cluster());
         }
         var host = seen.host();

@@ -43,7 +43,7 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
             VersionSkew.HOST_NAME);
 
     public KubeletAsked() {
-        super(StepId.UPGRADE_KUBELET_FLAGS, "the new kubelet has the node's flags", READS);
+        super(StepId.UPGRADE_KUBELET_FLAGS, "the new kubelet accepts the node's flags", READS);
     }
 
     @Override
@@ -62,11 +62,11 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
         var note = NeededOps.text(seen, Notes.KUBELET_ASKED, cluster.kubernetes() + " " + flags + "\n");
         if (flags.isEmpty() || note.isEmpty()) {
             return Decision.of(
-                    "a kubelet that was asked is still on the host",
+                    "a kubelet binary that was used to test the flags is still on the host",
                     seen.file(Names.NEXT_KUBELET).exists() ? List.of(remove) : List.of());
         }
         return Decision.change(
-                "the node has flags of its own", Lists.concat(ask(flags, seen, fleet), List.of(remove), note));
+                "the node's kubelet has custom flags", Lists.concat(ask(flags, seen, fleet), List.of(remove), note));
     }
 
     private static Optional<Decision> removed(Set<String> flags, Seen seen, Fleet fleet) {

@@ -98,8 +98,8 @@ public final class KubeletStateRenewed extends DrainingStep {
         var cluster = fleet.cluster();
         var changed = changed(seen, fleet);
         if (!changed.isEmpty()) {
-            return Optional.of("the kubelet's state does not outlast a change of "
-                    + String.join(", ", changed).replace("--" + PoolKubelet.DROP_INS, "its pool's fields"));
+            return Optional.of("the kubelet's CPU and memory manager state must be reset after a change of "
+                            + String.join(", ", changed).replace("--" + PoolKubelet.DROP_INS, "its pool's fields"));
         }
         var now = PlannedFleet.advisory(fleet); // a saved plan has to go on when the master is half done
         var awaited = cluster.binaries().isEmpty()
@@ -108,7 +108,7 @@ public final class KubeletStateRenewed extends DrainingStep {
                 && now.answering(cluster.workers()).stream()
                         .map(now::seen)
                         .anyMatch(worker -> !changed(worker, now).isEmpty() && awaitsUpload(worker, seen, now));
-        return Optional.of("workers that are drained take the cluster's new fields from the masters")
+        return Optional.of("drained workers get the new kubelet configuration from the masters")
                 .filter(any -> awaited);
     }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Updates the packages of drained hosts, and reboots those that need it. Kubernetes' own packages are held. */
 public final class RollingHostUpdate extends DrainingStep {
     public RollingHostUpdate() {
-        super(StepId.UPGRADE_HOST, "the host has had the definition's update", "update");
+        super(StepId.UPGRADE_HOST, "the host's packages are updated as the definition requests", "update");
     }
 
     @Override

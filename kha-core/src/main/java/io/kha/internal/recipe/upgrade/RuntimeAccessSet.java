@@ -29,7 +29,7 @@ public record RuntimeAccessSet(boolean inUse) implements MaintenanceStep {
 
     @Override
     public String title() {
-        return "images are pulled with the definition's proxy and logins";
+        return "images are pulled with the definition's proxy and registry credentials";
     }
 
     @Override

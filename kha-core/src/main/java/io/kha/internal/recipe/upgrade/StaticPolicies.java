@@ -34,14 +34,14 @@ final class StaticPolicies {
                                 .find())) {
             return refused(
                     host,
-                    "the kubelet does not start with a static policy for CPUs unless some are reserved",
+                    "the kubelet does not start with a static policy for CPUs unless some CPUs are reserved",
                     "set the kubelet's reservedSystemCPUs, such as \"0\" for the first CPU, or cpu in its kubeReserved or systemReserved");
         }
         return memory.equals("Static")
                         && !value(node, "reserved-memory", "reservedMemory").contains("memory=")
                 ? refused(
                         host,
-                        "the kubelet does not start with a static policy for memory unless some is reserved",
+                        "the kubelet does not start with a static policy for memory unless some memory is reserved",
                         "set the kubelet's reservedMemory to the sum of the memory in kubeReserved, systemReserved and evictionHard")
                 : Optional.empty();
     }

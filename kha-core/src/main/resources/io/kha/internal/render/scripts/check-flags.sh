@@ -18,5 +18,5 @@ else
 fi
 "${run[@]}" --version >/dev/null # an image that does not run is not the flags' fault
 said=$("${run[@]}" "$@" --version 2>&1) ||
-  fail "${gates_of:-$program} $version does not take $what: $(grep -m 1 -iE '^error|unknown flag|unrecognized' <<<"$said" || echo "$said")
+  fail "${gates_of:-$program} $version does not accept $what: $(grep -m 1 -iE '^error|unknown flag|unrecognized' <<<"$said" || echo "$said")
 Correct the definition. Before an upgrade, apply the correction with the running version."

@@ -28,7 +28,7 @@ take_back() {
     systemctl reset-failed containerd.service
     systemctl restart containerd.service
   fi
-  echo "containerd has its earlier configuration again. Mend the cause, as a rule in system.containerd or a drop-in of system.files, and apply again" >&2
+  echo "containerd's configuration was rolled back. Fix the cause, usually in system.containerd or a drop-in of system.files, and apply again" >&2
 }
 trap take_back EXIT
 trap 'exit 1' HUP PIPE TERM

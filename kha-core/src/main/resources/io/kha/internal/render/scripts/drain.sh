@@ -22,7 +22,7 @@ while true; do
   while IFS='|' read -r pod uid namespace name ending owner phase static; do
     # Pods that tolerate the cordon come back, so only those of the first list count.
     [[ $pod = pod && $first = *$uid* && $owner != *DaemonSet* && -z $static && ! $phase =~ Succeeded|Failed ]] || continue
-    why='the pod has not ended'
+    why='the pod has not terminated'
     if [ -z "$ending" ]; then
       refusal=$(as_node create --raw "/api/v1/namespaces/$namespace/pods/$name/eviction" -f - 2>&1 \
         <<<"{\"apiVersion\": \"$api\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"$name\"}}") ||

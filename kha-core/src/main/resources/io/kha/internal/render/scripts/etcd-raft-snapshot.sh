@@ -5,8 +5,8 @@ member=$1 count=$2 url=$3
 applied() { etcdctl endpoint status -w json 2>&1 | sed 's/.*"raftAppliedIndex":\([0-9]*\).*/index=\1/'; }
 read_index() {
   local said
-  within 60 'etcd does not tell its raft index' applied
-  [[ $said =~ index=([0-9]+) ]] || fail "etcd does not tell its raft index: $said"
+  within 60 'etcd does not report its raft index' applied
+  [[ $said =~ index=([0-9]+) ]] || fail "etcd does not report its raft index: $said"
   index=${BASH_REMATCH[1]}
 }
 # Whether a replay is too short for a snapshot, and begins after the first cluster versions. The snapshot of a restore is before them.

@@ -21,7 +21,7 @@ hand_over() {
   while IFS=', ' read -r id _ _ _ _ learner; do
     [[ $learner = true || $(printf %u "0x$id") = "$1" ]] || ! etcdctl move-leader "$id" </dev/null || return 0
   done <<<"$members"
-  echo 'No other member takes the lead, so the leader is defragmented.'
+  echo 'Leadership could not be moved to another member, so the leader is defragmented.'
 }
 
 revision=$(status revision)

@@ -6,5 +6,5 @@ rm -rf /run/kha/charts/cache
 if ! said=$(use_proxy && helm repo update "$@" 2>&1) || [ ! -s /run/kha/charts/cache/kha-repository-index.yaml ]; then
   rm -rf /run/kha/charts # it has the password
   echo "$said" >&2
-  fail "the repository $repository cannot be read: check its address, and the chart's login and ca"
+  fail "the repository $repository cannot be read: check its URL, and the chart's settings login and ca"
 fi

@@ -41,7 +41,7 @@ established() { # the folders may have other objects too
 make_kinds() {
   grep -q CustomResourceDefinition $work/kinds || return 0
   refused=$(as_admin create --field-manager=helm -f $work/kinds 2>&1 | grep -v 'AlreadyExists\| created$') || true
-  within 60 "the chart's CRDs cannot be made. $refused" established
+  within 60 "the chart's CRDs cannot be created. $refused" established
 }
 
 as_upgrade() {

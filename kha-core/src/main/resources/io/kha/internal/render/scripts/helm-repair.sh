@@ -9,4 +9,4 @@ made() {
   as_admin get -o name -f /run/kha/charts/missing.yaml >/dev/null ||
     { [ $SECONDS -ge 20 ] && ! grep -qv 'no matches for kind\|ensure CRDs are installed' <<<"$errors"; }
 }
-within 120 "the missing objects of the release $1 cannot be made; if they need the webhook of another add-on, list that one first" made
+within 120 "the missing objects of the release $1 cannot be created. If they need the webhook of another add-on, list that one first" made

@@ -31,7 +31,7 @@ pull() {
 
 # Docker keeps the layers of a pull that did not end, and removes them only with an image that has them.
 if [[ $runtime = docker && -f $arriving ]] && read -r last _ <"$arriving" && [ -n "$last" ]; then
-  docker pull "$last" || echo "$last is no longer to be had"
+  docker pull "$last" || echo "$last is no longer available"
 fi
 discard
 all=$(images list)

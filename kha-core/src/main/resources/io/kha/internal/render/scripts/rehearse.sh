@@ -9,7 +9,7 @@ available() { awk '$1 == "MemAvailable:" { print $2 }' /proc/meminfo; }
 
 # not_killed NAME STATUS: of a program that has ended too early. Bad data gives 1 or 2, also by a crash; SIGTERM can give 0.
 not_killed() {
-  (($2 > 0 && $2 <= 128)) || fail "the scratch $1 was ended by a signal (status $2): check whether the host ran out of memory, and try again"
+  (($2 > 0 && $2 <= 128)) || fail "the scratch $1 was killed by a signal (status $2): check whether the host ran out of memory, and try again"
 }
 
 servers_not_killed() {
@@ -42,7 +42,7 @@ running_in() {
       done
       ;;
     esac) || true
-  [[ $pid =~ ^[1-9][0-9]*$ ]] || fail "$2 does not run there, and a rehearsal uses its program: start it"
+  [[ $pid =~ ^[1-9][0-9]*$ ]] || fail "$2 does not run there, and a rehearsal uses its binary: start it"
   echo "/proc/$pid"
 }
 
@@ -82,7 +82,7 @@ start_etcd() {
     help=$("$program" snapshot restore --help 2>&1) || true
     [[ $help != *--initial-cluster* ]] || break
   done
-  [[ ${help:-} = *--initial-cluster* ]] || fail "the host has no program that restores a snapshot: put etcdutl into its /usr/local/bin"
+  [[ ${help:-} = *--initial-cluster* ]] || fail "the host has no tool that restores a snapshot: put etcdutl into its /usr/local/bin"
   # Only `status` walks all pages.
   { "$program" snapshot status snapshot.db && "$program" snapshot restore snapshot.db --data-dir=restored; } >restore.log 2>&1 ||
     { not_killed "${program##*/}" $?; bad "etcd cannot restore the database, so it is damaged: $(cause restore.log)"; }
@@ -168,7 +168,7 @@ inside() {
   job=$!
   # Long before the kubelet would evict pods.
   while kill -0 $job 2>/dev/null; do
-    [ "$(available)" -ge 393216 ] || fail "it was stopped, because the host had less than 384 MiB of memory left: free some, or add some"
+    [ "$(available)" -ge 393216 ] || fail "it was stopped, because the host had less than 384 MiB of memory left: free or add memory"
     sleep 0.2
   done
   wait $job

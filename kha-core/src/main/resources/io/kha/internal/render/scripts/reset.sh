@@ -149,4 +149,4 @@ scan() {
   mounts
 }
 left=$(scan)
-[ -z "$left" ] || fail "this is left of the cluster:"$'\n'"$left"
+[ -z "$left" ] || fail "the reset could not remove these parts of the cluster:"$'\n'"$left"

@@ -6,7 +6,7 @@ state=$(systemctl show -p ActiveState -p KillMode -p NeedDaemonReload containerd
 said=$(containerd config dump 2>&1 >/dev/null) || fail "containerd refuses its configuration, so kha did not restart it with that: $said"
 if [[ $state = *ActiveState=active* && $state != *KillMode=process* ]]; then
   tasks=$(ctr -n k8s.io tasks ls -q)
-  [ -z "$tasks" ] || fail "containerd runs on as it was, because its unit would end the pods with it: give the unit KillMode=process"
+  [ -z "$tasks" ] || fail "containerd was not restarted, because its unit would stop the pods with it: give the unit KillMode=process"
 fi
 [[ $state != *NeedDaemonReload=yes* ]] || systemctl daemon-reload # the former unit may start an older program
 systemctl reset-failed containerd.service

@@ -51,7 +51,7 @@ has_flags() {
     [ "$line" != "- $1" ] || begun=yes
     [[ -n $begun && $line = '- --'* && $line != *[\$#]* && "${words[*]} " != *"${line#-} "* ]] || continue
     line=${line#- }
-    echo "it runs without the ${line%%=*} of $manifest: move any copy of that file out of its folder"
+    echo "it runs without the ${line%%=*} of $manifest: move any copy of that file out of its directory"
     return 1
   done <"$manifest"
 }
@@ -116,5 +116,5 @@ back() {
   sync -f /etc/kubernetes /var/lib/kubelet
   systemctl restart kubelet
   drop_copy
-  echo 'The host has its earlier settings again.' >&2
+  echo 'The settings of the host were rolled back.' >&2
 }

@@ -14,7 +14,7 @@ for program in 'tool etcdutl' 'tool etcdctl' /usr/local/bin/etcdutl; do
   tried+=$'\n'"${program#tool }: ${help##*$'\n'}"
 done
 [[ $help = *--initial-cluster* ]] ||
-  fail "the host has no program that restores a snapshot, and etcd 3.6 and later need etcdutl: put it beside etcd in the definition's folder, or into /usr/local/bin of each member$tried"
+  fail "the host has no tool that restores a snapshot, and etcd 3.6 and later need etcdutl: put it beside etcd in the definition's directory, or into /usr/local/bin of each member$tried"
 # With a revision that goes back, watches would miss changes (kubernetes#107457). The time makes each restore's revision higher than the last one's.
 [[ $help = *--bump-revision* ]] || set -- "${@:1:$#-2}"
 $program snapshot restore "$data/restored.db" "--data-dir=$data/restored" "$@"

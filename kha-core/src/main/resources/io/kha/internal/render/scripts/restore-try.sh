@@ -12,4 +12,4 @@ for program in 'tool etcdutl' 'tool etcdctl' /usr/local/bin/etcdutl; do
   [[ $help != *--initial-cluster* ]] || exit 0
   tried+=$'\n'"${program#tool }: ${help##*$'\n'}"
 done
-fail "the host has no program that restores a snapshot: put etcdutl into /usr/local/bin of each member$tried"
+fail "the host has no tool that restores a snapshot: put etcdutl into /usr/local/bin of each member$tried"

@@ -14,5 +14,5 @@ namespaces() { ask get secrets --all-namespaces --no-headers | awk '{ print "in"
 
 within 120 'the API does not list the Secrets' namespaces
 for namespace in $(sed -n 's/^in //p' <<<"$said"); do
-  within 120 "Secrets in $namespace cannot be stored again" rewrite "$namespace"
+  within 120 "Secrets in $namespace cannot be re-encrypted" rewrite "$namespace"
 done

@@ -12,7 +12,7 @@ trap 'rm -rf "$part"' EXIT
 without() {
   [ "$optional" = true ] || fail "$1, so nothing was changed"
   touch "$top/$name.failed"
-  fail "$1, so nothing was changed. If etcd is damaged, call restore again: for one hour, its plan goes on without a snapshot"
+  fail "$1, so nothing was changed. If etcd is damaged, start the restore again: for the next hour, it continues without a snapshot"
 }
 
 # Only a member with a quorum answers a read, so its data is current.
@@ -21,7 +21,7 @@ for each in $members; do
   if etcdctl "--endpoints=$each" get health >/dev/null; then member=--endpoints=$each && break; fi
 done
 [ -n "$member" ] || without 'no member of etcd answers this master'
-size=$(etcdctl "$member" endpoint status -w json | sed -n 's/.*"dbSize":\([0-9]*\).*/\1/p') || without 'etcd does not tell its size'
+size=$(etcdctl "$member" endpoint status -w json | sed -n 's/.*"dbSize":\([0-9]*\).*/\1/p') || without 'etcd does not report its size'
 room $((2 * size)) "$top"
 mkdir -p "$part/keys"
 for each; do install -D -m 600 "$each" "$part/keys$each"; done
@@ -31,7 +31,7 @@ save "$part" "$prefix" etcdctl "$member" &
 if ! wait $!; then
   rm -rf "$part"
   room $((2 * size)) "$top" # a disk that has filled up meanwhile says nothing about etcd
-  without 'etcd gave no whole snapshot'
+  without 'etcd returned no complete snapshot'
 fi
 sync -f "$part"
 mv -T "$part" "$top/$name"

@@ -12,7 +12,7 @@ status=0
 wait $! || status=$?
 if [ $status = 3 ]; then
   touch "$top/$name.failed"
-  fail "the member's disk gave no snapshot, so nothing was changed. For one hour, a new restore goes on without one; to try again, first delete $top/$name.failed"
+  fail "no snapshot could be made from the etcd member's disk, so nothing was changed. For one hour, a new restore continues without a snapshot. To try the snapshot again, first delete $top/$name.failed"
 elif [ $status != 0 ]; then
   fail "no snapshot was taken, so nothing was changed. The member's data may be sound: fix the cause above, and restore again; to go on without a snapshot, first create the file $top/$name.failed"
 fi

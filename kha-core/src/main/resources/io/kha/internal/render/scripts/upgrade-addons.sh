@@ -7,7 +7,7 @@ minutes=$2 by=$3 # kha, or kubeadm if that has given them their images
 or_former() {
   ! "${3:-rolled}" "$1" "$2" "$minutes" || return 0
   local cause=$said name=${1#*/}
-  [ "$has" = "$wanted" ] || { set_image "$1" "$has" && cause+=$'\n'"It has the image $has again."; }
+  [ "$has" = "$wanted" ] || { set_image "$1" "$has" && cause+=$'\n'"It was rolled back to the image $has."; }
   fail "$name does not run with $wanted: $cause
 If its settings are the cause, correct them with \`kubectl -n kube-system edit configmap $name\`, and in the definition if it has them."
 }
@@ -35,7 +35,7 @@ if addon deployment/coredns; then
   [[ $by = kha && ${has%:*} = "${wanted%:*}" ]] && printf '%s\n' "$has" "$wanted" | sort -CV || wanted=$has
   if [ "$wanted" != "$has" ]; then
     rights() { as_stored init phase addon coredns --print-manifest | as_master auth reconcile -f -; } # only adds, and only to roles
-    within 60 'CoreDNS cannot be given its rights' rights
+    within 60 'CoreDNS cannot be given its RBAC permissions' rights
     set_image deployment/coredns "$wanted"
   fi
   or_former deployment/coredns kube-dns

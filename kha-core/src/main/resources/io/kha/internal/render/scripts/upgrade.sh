@@ -4,7 +4,7 @@
 version=$1
 shift
 has=$(kubeadm version -o short)
-[ "$has" = "$version" ] || fail "kubeadm is $has, not $version: give programs of $version in the definition"
+[ "$has" = "$version" ] || fail "kubeadm is $has, not $version: provide binaries of $version in the definition"
 
 # kubeadm refuses while a master is not Ready, as one is for a moment after a reboot.
 nodes_ready() {
@@ -42,7 +42,7 @@ end_etcd() (
 advice() {
   local checks
   checks=$(sed -n 's/.*\[ERROR \([^]]*\)\].*/"\1"/p' <<<"$said" | sort -u | paste -sd , -)
-  [ -z "$checks" ] || printf '\n%s' "To go on in spite of this, add to the definition: .kubeadm(k -> k.ignorePreflight($checks))"
+  [ -z "$checks" ] || printf '\n%s' "To ignore these preflight errors, add to the definition: \`kubeadm: {ignorePreflight: [$checks]}\`"
 }
 # kubeadm copies the data of a stacked etcd, and never removes a copy. It has the Secrets as they were stored then.
 ! declare -F etcd_size >/dev/null || { size=$(etcd_size) && room "${size%%[!0-9]*}" /etc/kubernetes; } || exit

@@ -18,7 +18,7 @@ for file; do
       [ "$name" = admin ] || end "kube-$name" # its container has the former file mounted
       ;;
     */etcd.yaml)
-      has_data || fail "etcd's data is gone, and a member without it would found an empty cluster: plan again"
+      has_data || fail "etcd's data is gone, and a member without it would bootstrap an empty cluster: plan again"
       phase etcd local
       ;;
     *) phase control-plane "${name#kube-}" ;;
