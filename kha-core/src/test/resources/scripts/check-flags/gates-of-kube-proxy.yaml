@@ -5,4 +5,4 @@ answers:
   docker run * --feature-gates=Gone=true --version: "echo 'unrecognized feature gate: Gone' >&2; exit 1"
 calls: [docker run *, docker run *]
 exit: 1
-output: 'kube-proxy v1.23.17 does not take its feature gates: unrecognized feature gate: Gone'
+output: 'kube-proxy v1.23.17 does not accept its feature gates: unrecognized feature gate: Gone'

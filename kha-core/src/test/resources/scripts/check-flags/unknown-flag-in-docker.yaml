@@ -8,4 +8,4 @@ calls:
   - docker run --rm --network none --entrypoint kube-scheduler r.example.org:5000/kube-scheduler:v1.23.17 --version
   - docker run --rm --network none --entrypoint kube-scheduler r.example.org:5000/kube-scheduler:v1.23.17 --port=0 --version
 exit: 1
-output: "kube-scheduler v1.23.17 does not take the definition's extraArgs: Error: unknown flag: --port\nCorrect the definition."
+output: "kube-scheduler v1.23.17 does not accept the definition's extraArgs: Error: unknown flag: --port\nCorrect the definition."

@@ -4,4 +4,4 @@ helpers: |
 answers: {systemctl restart kubelet: ''}
 calls: [systemctl restart kubelet]
 exit: 1
-output: ['etcd does not work after its restart: last words of etcd', The host has its earlier settings again.]
+output: ['etcd does not work after its restart: last words of etcd', The settings of the host were rolled back.]

@@ -3,5 +3,5 @@ helpers: |
   pod_works() { [[ $(<"$2") != *300m* ]]; }
 calls: [kubeadm init phase etcd local *, systemctl restart kubelet]
 exit: 1
-output: ['etcd does not work after its restart: last words of etcd', The host has its earlier settings again.]
+output: ['etcd does not work after its restart: last words of etcd', The settings of the host were rolled back.]
 after: {/run/kha-settings.yaml: {}}

@@ -7,5 +7,5 @@ answers:
     : >/tmp/server; exit 1
 calls: [...]
 exit: 1
-output: "kube-apiserver was ended by a signal (status 137)"
+output: "kube-apiserver was killed by a signal (status 137)"
 after: {/run/rehearsal/*: {}}

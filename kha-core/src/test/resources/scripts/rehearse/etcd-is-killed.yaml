@@ -7,5 +7,5 @@ answers:
     : >/tmp/server; exit 1
 calls: [...]
 exit: 1
-output: "etcd was ended by a signal (status 143)"
+output: "etcd was killed by a signal (status 143)"
 after: {/run/rehearsal/*: {}}

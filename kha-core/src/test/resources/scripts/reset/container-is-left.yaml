@@ -11,4 +11,4 @@ reliable:
   '*': the script fails anyway
 calls: [..., docker rm -f c1, ...]
 exit: 1
-output: 'this is left of the cluster:*the container c1'
+output: 'the reset could not remove these parts of the cluster:*the container c1'

@@ -7,7 +7,7 @@ answers:
   journalctl *: echo containerd has no such plugin
 calls: [..., systemctl restart containerd.service, ..., systemctl restart containerd.service, ...]
 exit: 1
-output: [containerd has no such plugin, containerd has its earlier configuration again]
+output: [containerd has no such plugin, containerd's configuration was rolled back]
 again: {exit: 0}
 after:
   /state/tried: ''

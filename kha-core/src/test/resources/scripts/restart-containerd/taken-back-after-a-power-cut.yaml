@@ -9,7 +9,7 @@ answers:
   journalctl *: ''
 calls: [..., containerd config dump, ..., systemctl restart containerd.service]
 exit: 1
-output: [failed to unmarshal TOML, containerd has its earlier configuration again]
+output: [failed to unmarshal TOML, containerd's configuration was rolled back]
 again: {exit: 0}
 after:
   /state/restarted: ''

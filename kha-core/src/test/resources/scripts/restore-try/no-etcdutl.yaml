@@ -4,4 +4,4 @@ answers:
   tool etcdutl snapshot restore --help: echo not found >&2 && exit 127
 calls: [du *, df *, df *, tool etcdutl * --help, tool etcdctl * --help]
 exit: 1
-output: "the host has no program that restores a snapshot*\netcdutl: not found\netcdctl: snapshot - *"
+output: "the host has no tool that restores a snapshot*\netcdutl: not found\netcdctl: snapshot - *"

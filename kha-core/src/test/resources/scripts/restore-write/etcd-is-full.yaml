@@ -5,4 +5,4 @@ answers:
 reliable: {'*': it fails anyway}
 calls: [etcdctl put *]
 exit: 1
-output: the restored etcd takes no write*database space exceeded
+output: the restored etcd accepts no writes*database space exceeded

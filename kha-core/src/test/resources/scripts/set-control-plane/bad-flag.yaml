@@ -4,5 +4,5 @@ helpers: |
   pod_works() { [[ $1 != kube-scheduler || $(<"$2") != *--v=4* ]]; }
 calls: [..., kubeadm init phase control-plane scheduler *, systemctl restart kubelet]
 exit: 1
-output: ['kube-scheduler does not work after its restart: last words of kube-scheduler', The host has its earlier settings again.]
+output: ['kube-scheduler does not work after its restart: last words of kube-scheduler', The settings of the host were rolled back.]
 after: {/run/kha-settings.yaml: {}}

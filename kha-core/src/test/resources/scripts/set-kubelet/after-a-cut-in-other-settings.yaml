@@ -6,7 +6,7 @@ files:
 reliable: {'*': 'a failure before the change leaves the copy for the next apply, and one after it takes the files back'}
 calls: [systemctl restart kubelet, ..., systemctl restart kubelet]
 exit: 1
-output: [The host has its earlier settings again.]
+output: [The settings of the host were rolled back.]
 after:
   /var/lib/kubelet/kubeadm-flags.env: KUBELET_KUBEADM_ARGS="--v=2"
   /state/kubelet: KUBELET_KUBEADM_ARGS="--v=2"

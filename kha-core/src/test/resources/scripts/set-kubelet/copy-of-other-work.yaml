@@ -6,7 +6,7 @@ files:
   /var/lib/kha/before-kubeadm/etc/kubernetes/admin.conf: old
 calls: [systemctl restart kubelet, ..., systemctl restart kubelet]
 exit: 1
-output: [The host has its earlier settings again.]
+output: [The settings of the host were rolled back.]
 after:
   /state/kubelet: KUBELET_KUBEADM_ARGS="--node-ip=10.0.0.11"
   /var/lib/kha/settings/kubelet-flag-names: {has: --no-such-flag}

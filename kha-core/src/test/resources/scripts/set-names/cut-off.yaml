@@ -15,5 +15,5 @@ after:
   /run/kha-settings.yaml: {}
 again:
   exit: 1
-  output: [The host has its earlier settings again.]
+  output: [The settings of the host were rolled back.]
   after: {/etc/kubernetes/pki/apiserver.*: old, /var/lib/kha/before-kubeadm*: null}

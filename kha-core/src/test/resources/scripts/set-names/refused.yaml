@@ -3,5 +3,5 @@ use: ordinary
 answers: {kubeadm init phase certs apiserver *: echo 'bad name' >&2; exit 1}
 calls: [kubeadm init phase certs apiserver *, systemctl restart kubelet]
 exit: 1
-output: [bad name, The host has its earlier settings again.]
+output: [bad name, The settings of the host were rolled back.]
 after: {/run/kha-settings.yaml: {}}

@@ -7,5 +7,5 @@ helpers: |
 reliable: {'*': the ordinary case lets them fail}
 calls: [..., first get /registry/minions/ *, df *]
 exit: 1
-output: [does not match etcd's checksum, 'etcd gave no whole snapshot, so nothing was changed. If etcd is damaged, call restore again']
+output: [does not match etcd's checksum, 'etcd returned no complete snapshot, so nothing was changed. If etcd is damaged, start the restore again']
 after: {/var/lib/kha/backups/2026*-restore-13c0-1768467600.failed: ''}

@@ -4,5 +4,5 @@ functions: |
   replay() { exit 3; }
 calls: [date *]
 exit: 1
-output: a new restore goes on without one
+output: a new restore continues without a snapshot
 after: {/var/lib/kha/backups/*.failed: ''}

@@ -7,5 +7,5 @@ answers:
 reliable: {'*': it fails anyway}
 calls: [..., system logs *, system set image daemonset/kube-proxy kube-proxy=r.example.org/kube-proxy:v1.35.6]
 exit: 1
-output: "unrecognized feature gate: Gone\nIt has the image r.example.org/kube-proxy:v1.35.6 again."
+output: "unrecognized feature gate: Gone\nIt was rolled back to the image r.example.org/kube-proxy:v1.35.6."
 after: {/state/patch: {}, /run/kha-stored.yaml: {}}

@@ -4,5 +4,5 @@ answers:
 reliable: {'*': it fails anyway}
 calls: [..., kubeadm upgrade apply *]
 exit: 1
-output: ['CoreDNS cannot migrate [grpc]', '.kubeadm(k -> k.ignorePreflight("CoreDNSUnsupportedPlugins"))']
+output: ['CoreDNS cannot migrate [grpc]', '`kubeadm: {ignorePreflight: ["CoreDNSUnsupportedPlugins"]}`']
 after: {/var/lib/kha/*: {}}

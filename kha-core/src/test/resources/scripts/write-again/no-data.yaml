@@ -3,4 +3,4 @@ arguments: [/etc/kubernetes/manifests/etcd.yaml]
 files: {/var/lib/etcd/member/wal/0.wal: null}
 calls: []
 exit: 1
-output: would found an empty cluster
+output: would bootstrap an empty cluster

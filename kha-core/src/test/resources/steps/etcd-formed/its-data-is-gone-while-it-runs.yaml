@@ -5,5 +5,5 @@ given:
 expect:
   refused:
     where: m1
-    what: "the host has no etcd data in /var/lib/etcd, although it has had some"
+    what: "the host has no etcd data in /var/lib/etcd, although it had data before"
     remedy: "on m1 run `systemctl stop kha-etcd.service; rm -rf /var/lib/etcd/member /etc/kha/etcd.env /var/lib/kha/etcd-formed`"

@@ -4,5 +4,5 @@ given:
 expect:
   refused:
     where: m1
-    what: "before /etc/cni/net.d/10-flannel.conflist, so pods would not start: /etc/cni/net.d/10-calico.conflist"
+    what: "instead of /etc/cni/net.d/10-flannel.conflist, so pods would not start: /etc/cni/net.d/10-calico.conflist"
     remedy: rm /etc/cni/net.d/10-calico.conflist

@@ -7,7 +7,7 @@ given:
         [keyfile]
         unmanaged-devices+=interface-name:cni*;interface-name:veth*;interface-name:flannel*;interface-name:cali*;interface-name:tunl*;interface-name:vxlan*.calico;interface-name:*.cali;interface-name:cilium*;interface-name:lxc*;interface-name:kube-bridge;interface-name:kube-dummy-if
 expect:
-  change: NetworkManager would change the pods' links or remove the VIP
+  change: NetworkManager would change the pod network's interfaces or remove the VIP
   ops:
     - run systemctl reload NetworkManager.service
     - write /var/lib/kha/network-manager 0644

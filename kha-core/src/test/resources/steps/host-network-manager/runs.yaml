@@ -1,7 +1,7 @@
 given:
   m1: {units: {NetworkManager.service: enabled active, nm-cloud-setup.timer: enabled active}}
 expect:
-  change: NetworkManager would change the pods' links or remove the VIP
+  change: NetworkManager would change the pod network's interfaces or remove the VIP
   ops:
     - write /etc/NetworkManager/conf.d/kha.conf 0644
     - run systemctl reload NetworkManager.service

@@ -6,7 +6,7 @@ given:
       /sys/fs/selinux/booleans/httpd_setrlimit: "0 0"
       /etc/os-release: "NAME=\"Rocky Linux\"\nVERSION_ID=\"9.6\"\nID=\"rocky\"\nID_LIKE=\"rhel centos fedora\"\n"
 expect:
-  change: SELinux would refuse the load balancer its ports or connections
+  change: SELinux would block the load balancer's ports or connections
   ops:
     - dnf install policycoreutils-python-utils
     - run semanage port -a -t http_port_t -p tcp 8442

@@ -5,7 +5,7 @@ given:
     files: {/etc/kubernetes/admin.conf: "server: https://10.0.0.80:8443\ncertificate-authority-data: QQ==\nclient-certificate-data: Qg==\n"}
 proof: false
 expect:
-  change: a kubeconfig is missing, or has an earlier certificate
+  change: a kubeconfig is missing, or has an outdated certificate
   ops: [mkdir /root/.kube 0750, write /root/.kube/config 0600, write /home/ops/.kube/config 0600]
   contents:
     /home/ops/.kube/config: "server: https://10.0.0.80:8443\ncertificate-authority-data: QQ==\nclient-certificate-data: Qg==\n"

@@ -1,4 +1,4 @@
 cluster: {programs: folder}
 inventory: {programs: [kubeadm, kubectl]}
 expect:
-  refused: {where: programs, what: kubelet is not in, remedy: folder or archive}
+  refused: {where: programs, what: kubelet is not in, remedy: directory or archive}

@@ -4,4 +4,4 @@ given:
   m1:
     commands: {containerd config dump: "version = 3\n"}
 expect:
-  refused: {where: m1, what: "but no unit", remedy: "remove the program"}
+  refused: {where: m1, what: "but no unit", remedy: "remove the binary"}

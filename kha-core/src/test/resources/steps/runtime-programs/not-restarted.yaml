@@ -7,7 +7,7 @@ but:
   m1:
     units: {containerd.service: enabled active}
 expect:
-  change: containerd has not been restarted with its new programs
+  change: containerd has not been restarted with its new binaries
   ops:
     - "systemd: reload containerd.service"
     - "systemd: restart containerd.service"

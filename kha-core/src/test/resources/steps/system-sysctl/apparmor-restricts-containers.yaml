@@ -1,6 +1,6 @@
 given: {m1: {sysctls: {kernel.apparmor_restrict_unprivileged_unconfined: "1"}}}
 expect:
-  change: with kernel.apparmor_restrict_unprivileged_unconfined = 1, AppArmor keeps a container's processes from signalling each other; containers that run already are mended by their next start
+  change: with kernel.apparmor_restrict_unprivileged_unconfined = 1, AppArmor keeps a container's processes from signalling each other. Running containers get the fix when they next start
   ops:
     - write /var/lib/kha/settings/sysctl-found 0600
     - sysctl kernel.apparmor_restrict_unprivileged_unconfined=0

@@ -199,7 +199,7 @@ class KeptHostsTest {
         kha(0, "apply --yes", "compares the workloads default/web");
         kha(0, "backup ./before --snapshot " + kha(0, "snapshots").replaceFirst("(?s).*(m1:\\S+).*", "$1"));
         define(text);
-        kha(1, "plan", "except by restoring");
+        kha(1, "plan", "is to restore");
         kha(0, "restore ./before --confirm prod", "wipes 2 hosts");
         kha(0, "verify");
     }

@@ -102,7 +102,7 @@ class CertificatesTest {
         var end = now.plus(DAY.multipliedBy(29)).truncatedTo(java.time.temporal.ChronoUnit.SECONDS);
         assertEquals("the certificate in " + PKI + "apiserver.crt expires at " + end, f.what());
         assertEquals(
-                "apply the plan of kha.renew(cluster); kha renews the certificate when less than 30 days are left",
+                "apply the plan of kha.renew(cluster). kha renews the certificate when less than 30 days are left",
                 f.remedy());
     }
 
@@ -127,7 +127,7 @@ class CertificatesTest {
                 List.of("ip-10-0-0-1", "ip-10-0-0-11"),
                 findings.stream().map(Finding::host).toList());
         assertTrue(
-                findings.get(1).remedy().endsWith("apply a plan; kha gives the kubelet a new one"), findings::toString);
+                findings.get(1).remedy().endsWith("apply a plan. kha gives the kubelet a new one"), findings::toString);
     }
 
     @Test
@@ -145,7 +145,7 @@ class CertificatesTest {
         assertTrue(remedies.get("ip-10-0-0-1").contains("kha.rotate"), remedies::toString);
         for (var host : List.of("ip-10-0-0-2", "ip-10-0-0-3")) {
             assertEquals(
-                    "apply the plan of kha.renew(cluster); kha renews the certificate when less than 30 days are left",
+                    "apply the plan of kha.renew(cluster). kha renews the certificate when less than 30 days are left",
                     remedies.get(host));
         }
     }

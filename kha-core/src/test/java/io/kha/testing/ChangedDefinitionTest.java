@@ -90,8 +90,7 @@ class ChangedDefinitionTest {
         lab.fleet.host("ip-10-0-1-5").stop("kha-etcd.service");
         var three = etcdOf(five.subList(0, 3), Map.of("quota-backend-bytes", "4294967296"));
         assertEquals(
-                "etcd has members that are not in the definition: [ip-10-0-1-4, ip-10-0-1-5]; they count for the quorum,"
-                        + " which this change could break",
+                "etcd has members that are not in the definition: [ip-10-0-1-4, ip-10-0-1-5]. They count for the quorum, which this change could break",
                 problems(lab, three));
         try (var kha = lab.kha()) {
             var found = kha.verify(three).findings().toString();

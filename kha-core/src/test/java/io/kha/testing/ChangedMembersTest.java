@@ -42,7 +42,7 @@ class ChangedMembersTest {
         var wayOut = "a host cannot give up only one of its roles";
         var noMaster =
                 defined(c -> c.masters("10.0.0.1", "10.0.0.2").etcd(Etcd.external("10.0.0.1", "10.0.0.2", "10.0.0.3")));
-        says("only as members of etcd: ip-10-0-0-3: " + wayOut, noMaster.plan().errors());
+        says("only as etcd members: ip-10-0-0-3: " + wayOut, noMaster.plan().errors());
         lab = defined(c -> c.etcd(Etcd.external("10.0.0.1", "10.0.0.2", "10.0.0.11")));
         says(wayOut, lab.plan().errors());
 
@@ -73,7 +73,7 @@ class ChangedMembersTest {
         lab.wipe("ip-10-0-0-3");
         var etcd = EtcdClusters.in(lab.fleet).running().get(0).cluster();
         EtcdClusters.add(etcd, "", "https://10.0.0.6:2380", true);
-        says("the join of https://10.0.0.6:2380 has never ended", lab.plan().errors());
+        says("the join of https://10.0.0.6:2380 never finished", lab.plan().errors());
         defined(c -> c.leaving("10.0.0.6")).apply().orThrow();
         assertEquals(List.of(3, 3L), List.of(etcd.members.size(), etcd.voters()));
     }

@@ -129,7 +129,7 @@ class ContainerdSettingsTest {
         assertEquals(Optional.of("\"registry.k8s.io/pause:3.10.1\""), file.value(images + "pinned_images.sandbox"));
         assertEquals(Optional.of("\"/data/containerd\""), file.value("root"));
         assertEquals(Optional.of("[\"/etc/containerd/conf.d/*.toml\","), file.value("imports"));
-        refused(lab, SMALL, "would lose them with the folder /var/lib/containerd");
+        refused(lab, SMALL, "would lose them with the directory /var/lib/containerd");
     }
 
     @Test
@@ -170,7 +170,7 @@ class ContainerdSettingsTest {
         lab.fleet.host(MASTER).write("/usr/bin/crun", "a program");
         var further = with(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")));
         var usual = further.with(c -> c.system(s -> s.containerd(d -> d.defaultRuntime("crun"))));
-        var words = "lacks its program /usr/bin/crun";
+        var words = "lacks its binary /usr/bin/crun";
         assertEquals(List.of("ERROR " + WORKER), said(lab, usual, words));
         assertEquals(List.of("WARNING " + WORKER), said(lab, further, words));
         assertEquals(
@@ -353,7 +353,7 @@ class ContainerdSettingsTest {
     @Test
     void whatWouldBreakANodeIsRefused() {
         var lab = Lab.built(SMALL);
-        refused(lab, with(d -> d.root("/data/containerd")), "would lose them with the folder /data/containerd");
+        refused(lab, with(d -> d.root("/data/containerd")), "would lose them with the directory /data/containerd");
         refused(lab, withDropIn("version = 2\nroot = '/data'\n"), "system.containerd.root");
         refused(lab, withDropIn("version = 3\n"), "has a later format");
         lab.fleet.host(WORKER).write("/usr/bin/containerd", "containerd 1.7.24");

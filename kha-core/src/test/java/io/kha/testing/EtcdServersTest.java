@@ -28,7 +28,7 @@ class EtcdServersTest {
         assertEquals(
                 List.of(
                         "ERROR etcd/servers ip-10-0-0-2: the apiserver does not know the etcd members at https://10.0.0.3:2379,"
-                                + " so it fails if the other members fail: apply a plan, which tells one apiserver after the other"),
+                                + " so it fails if the other members fail: apply a plan, which updates the apiservers one at a time"),
                 findings());
         lab.apply().orThrow();
         assertEquals(List.of(), findings());

@@ -127,7 +127,7 @@ class FullDatabaseTest {
         var findings = lab.findings("etcd/health").toString();
         assertTrue(
                 findings.contains("has reached its quota (alarm NOSPACE on ip-")
-                        && findings.contains("apply a plan: it compacts"),
+                        && findings.contains("apply a plan, which compacts"),
                 findings);
         var plan = lab.plan();
         var expected =

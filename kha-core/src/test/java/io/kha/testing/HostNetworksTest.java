@@ -134,8 +134,8 @@ class HostNetworksTest {
         var built = Lab.built();
         pods(built, 0);
         built.fleet.host(WORKER).write(MTU, "1400\n");
-        assertTrue(built.findings("network/routes").get(0).contains("an MTU of 1500, but the network carries 1400"));
-        assertTrue(built.plan().diff().contains("new pods get an MTU of 1400, and those that run keep 1500"));
+        assertTrue(built.findings("network/routes").get(0).contains("an MTU of 1500, but the network's MTU is 1400"));
+        assertTrue(built.plan().diff().contains("new pods get an MTU of 1400, and running pods keep 1500"));
         pods(built, 1400);
         pods(
                 new Lab(

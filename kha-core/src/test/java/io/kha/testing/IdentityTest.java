@@ -99,7 +99,7 @@ class IdentityTest {
     void oneReusedMasterDoesNotMakeAnotherClusterOurs() {
         site.apply(Site.cluster(2, "h3", "h4 h5"));
         var stale = Site.cluster(1, "h1 h2 h3", "");
-        var reused = "It may be another cluster of the name prod";
+        var reused = "It may be another cluster named prod";
         assertHas(reused, site.plan(stale).errors());
         isRefused(reused, kha -> kha.backup(stale, site.newFile()));
         isRefused(reused, kha -> kha.access(stale));
@@ -223,7 +223,7 @@ class IdentityTest {
         var backup = site.backup(first);
         site.reinstall("h1");
         assertHas(
-                "An apply would found a new, empty cluster: bring the cluster back by kha.restore",
+                "An apply would create a new, empty cluster: bring the cluster back by kha.restore",
                 site.plan(first).errors());
         var moved = Site.cluster(1, "h4", "h2 h3");
         assertHas("hosts that the definition lacks: 10.0.0.1", site.plan(moved).errors());
@@ -264,7 +264,7 @@ class IdentityTest {
 
         assertHas("hosts that the definition lacks: 10.0.0.4", site.plan(first).errors());
         assertHas(
-                "would found a new, empty cluster",
+                "would create a new, empty cluster",
                 site.with(kha -> kha.plan(first, "h2", "h3")).errors());
         assertTrue(site.with(kha -> kha.resetCluster(first)).isEmpty());
         assertHas(
@@ -356,7 +356,7 @@ class IdentityTest {
         site.apply(kha -> kha.restore(one, backup));
         List.of("h2", "h3").forEach(name -> site.fleet.boot(site.fleet.host(name)));
 
-        var divided = "the members belong to different etcds, each with data of its own: [h1] and [h2, h3]";
+        var divided = "the members belong to different etcd clusters, each with separate data: [h1] and [h2, h3]";
         assertHas(divided, site.plan(all).errors());
         assertHas(divided, site.findings(all));
         isRefused(divided, kha -> kha.backup(all, site.newFile()));
@@ -364,11 +364,11 @@ class IdentityTest {
 
         List.of("h2", "h3").forEach(name -> site.fleet.host(name).stop("kha-etcd.service"));
         assertHas(
-                "or a restore left it out: after a restore, save",
+                "or a restore left it out: after a restore, first save",
                 site.plan(all).errors());
         site.with(kha -> kha.backup(all, site.newFile(), "h2")); // although h1 has the longer log
         isRefused(
-                "take the surviving member h1",
+                "back up from the surviving member h1",
                 kha -> kha.backup(Site.cluster(1, "h1 h2 h5", "h4"), site.newFile(), "h5"));
 
         // Members that do not run tell nothing until the apply has started them.
@@ -389,7 +389,7 @@ class IdentityTest {
         site.apply(Site.cluster(0, "h1", ""));
         var copied = Site.cluster(0, "h2", "");
         var taken =
-                "a host that is no master of this definition answers at the VIP 10.0.0.80:8443: if that host is a master";
+                "a host that is not a master of this definition answers at the VIP 10.0.0.80:8443: if that host is a master";
         assertHas(taken, site.plan(copied).errors());
         site.apply(Site.cluster(1, "h3", ""));
         assertHas(taken, site.plan(Site.cluster(0, "h3", "")).errors());

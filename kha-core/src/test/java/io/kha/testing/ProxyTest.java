@@ -126,7 +126,7 @@ class ProxyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.36.2, already has a login for docker.io", "1.20.2, config.json is not kha's"})
+    @CsvSource({"1.36.2, already has credentials for docker.io", "1.20.2, config.json was not written by kha"})
     void loginsOfOthersAreNotOverwritten(String version, String refusal) {
         var lab = new Lab(behind(cluster(version), "sesame"));
         lab.fleet.host(MASTER).write("/var/lib/kubelet/config.json", "{}");

@@ -49,7 +49,7 @@ class ResetScopeTest {
             plans.add(kha.resetHosts(lab.cluster, "ip-10-0-0-11"));
             for (var plan : plans) {
                 assertEquals(
-                        List.of("the reset would delete files on what is mounted at /etc/kubernetes/backups"),
+                        List.of("the reset would delete files on the file system mounted at /etc/kubernetes/backups"),
                         plan.errors().stream().map(Problem::what).distinct().toList());
             }
         }

@@ -51,7 +51,7 @@ class RestoredAlarmTest {
                     etcd().alarms.put(1L, "NOSPACE");
                 }
             });
-            assertTrue(outcome.toString().contains("takes no write"), outcome::toString);
+            assertTrue(outcome.toString().contains("accepts no writes"), outcome::toString);
         }
     }
 

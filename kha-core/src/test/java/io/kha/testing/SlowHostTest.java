@@ -41,7 +41,7 @@ class SlowHostTest {
         lab.fleet.host("ip-10-0-0-3").skew(Duration.ofSeconds(-61));
         try (var kha = lab.kha()) {
             assertEquals(
-                    List.of("the host's clock is 61 s behind the controller's clock"),
+                    List.of("the host's clock is 61 s behind the clock of the machine that runs kha"),
                     kha.plan(lab.cluster).problems().stream().map(Problem::what).toList());
         }
     }

@@ -35,7 +35,7 @@ class VipCheckTest {
         assertEquals(
                 List.of(
                         untold("ip-10-0-0-1") + "127 (ip: not found): install iproute2 on the host, then verify again",
-                        "WARNING endpoint/vip: the VIP 10.0.0.80 is on no master whose addresses are known:"
+                        "WARNING endpoint/vip: the VIP 10.0.0.80 is on none of the masters that kha could check:"
                                 + " check these masters, because one of them may have the VIP: [ip-10-0-0-1]"),
                 findings());
     }
@@ -67,7 +67,7 @@ class VipCheckTest {
                 untold("ip-10-0-0-1") + "137: run this command on the host to see why it fails, then verify again",
                 found.get(0));
         assertEquals(
-                "WARNING endpoint/vip: the VIP 10.0.0.80 is on no master whose addresses are known: check these"
+                "WARNING endpoint/vip: the VIP 10.0.0.80 is on none of the masters that kha could check: check these"
                         + " masters, because one of them may have the VIP: [ip-10-0-0-1, ip-10-0-0-2, ip-10-0-0-3]",
                 found.get(3));
     }

@@ -87,7 +87,7 @@ class CausesTest extends OnTheLab {
         ssh("mv /root/tokens.csv " + TOKENS);
 
         var wrongValue = defined(lab, Map.of("storage-backend", "paper"));
-        fails(wrongValue, "--storage-backend invalid", "The host has its earlier settings again");
+        fails(wrongValue, "--storage-backend invalid", "The settings of the host were rolled back");
         eventually(
                 "the API is back",
                 Duration.ofMinutes(2),

@@ -174,7 +174,7 @@ class ChangedSettingsTest extends OnTheLab {
                         now.with(c -> c.kubeadm(k -> k.extraArgs(Component.KUBELET, Map.of("no-such-flag", "1"))))))
                 .toString();
         System.out.println(wrong);
-        assertTrue(wrong.contains("no-such-flag") && wrong.contains("earlier settings"), wrong);
+        assertTrue(wrong.contains("no-such-flag") && wrong.contains("settings of the host were rolled back"), wrong);
         for (var misspelt : List.<UnaryOperator<Kubeadm>>of(
                 k -> k.kubelet(and(k.kubelet(), "maxPod", 77)), k -> k.kubeProxy(and(k.kubeProxy(), "maxPod", 77)))) {
             var refused =

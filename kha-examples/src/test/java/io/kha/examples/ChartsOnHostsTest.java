@@ -118,7 +118,7 @@ class ChartsOnHostsTest extends OnTheLab {
             System.out.println(Files.readString(log));
         }
         hasNoSecret(Files.readString(log));
-        says(shownAndApplied(defined(lab, helm, kong(lab))), "the Helm of an interrupted apply still runs");
+        says(shownAndApplied(defined(lab, helm, kong(lab))), "Helm is still running from an interrupted apply");
     }
 
     private void helmIsKilled(String helm) {

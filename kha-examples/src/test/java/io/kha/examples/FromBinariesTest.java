@@ -131,7 +131,7 @@ class FromBinariesTest extends OnTheLab {
                 var found = kha.verify(limited).findings().toString();
                 return found.contains("itself may create pods")
                                 && (!lab.version().atLeast(1, 14)
-                                        || found.contains("does not refuse a client without rights"))
+                                        || found.contains("does not refuse an unauthorized client"))
                         ? ""
                         : found;
             });
@@ -164,7 +164,7 @@ class FromBinariesTest extends OnTheLab {
         var before = script.ssh("master-1", running);
         var result = kha.apply(kha.plan(limited.with(c -> c.programs(Programs.folder(folder)))))
                 .toString();
-        assertTrue(result.contains("the program does not start"), result);
+        assertTrue(result.contains("the binary does not start"), result);
         assertEquals(before, script.ssh("master-1", running));
     }
 

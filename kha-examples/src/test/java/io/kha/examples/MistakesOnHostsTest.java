@@ -205,7 +205,7 @@ class MistakesOnHostsTest extends OnTheLab {
     void theKeysOfSecretsAndTheKubeletsFolderStay() {
         persistently("create", "secret", "generic", "kept", "--from-literal=a=b");
         var otherKey = shown(base.with(c -> c.system(s -> s.file(KEYS, keys("second")))));
-        says(otherKey.errors(), "the apiserver could not read its data");
+        says(otherKey.errors(), "the apiserver could no longer decrypt its data");
         says(shown(base.with(c -> c.system(cluster.system()))).errors(), KEYS);
         var moved = base.with(
                 c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("root-dir", "/srv/kubelet"))));

@@ -43,7 +43,7 @@ record OutsideAuthority(Path folder) {
                 + leaf);
         var plan = kha.plan(of(cluster));
         assertTrue(
-                plan.errors().toString().contains(leaf + ": the certificate does not fit the host's key"),
+                plan.errors().toString().contains(leaf + ": the certificate does not match the host's key"),
                 plan::summary);
         sh("mv good " + leaf + "; cp etcd/ca.crt etcd.good; cp cluster/ca.crt cluster.good; cp " + leaf
                 + " cluster/ca.crt; openssl x509 -in etcd.good -key etcd/ca.key -days 0 -out etcd/ca.crt; sleep 1");

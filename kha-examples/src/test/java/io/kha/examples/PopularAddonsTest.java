@@ -75,7 +75,7 @@ class PopularAddonsTest extends OnTheLab {
         var markers = define(2);
         var first = planAndApply("--confirm lab");
         if (!first.ok()) {
-            assertTrue(first.out().contains("the plan did not name"), first.out());
+            assertTrue(first.out().contains("the plan did not list"), first.out());
             planAndApply("--confirm lab").orFail("the upgrade after its stop");
         }
         assertEquals(CHARTS, releases(",status=deployed,version=2"));

@@ -80,7 +80,7 @@ class ResetMountsTest extends OnTheLab {
             })
     void aMountIsNamed_andAfterTheRemedyItsFilesStay(String point) {
         run(MEMBER + "mkdir -p '" + point + "'; mount --bind /srv/share '" + point + "'");
-        isRefused("what is mounted at " + point);
+        isRefused("the file system mounted at " + point);
         run("umount --lazy '" + point + "'");
         reset();
         assertEquals("kept", run("cat /srv/share/file"));
@@ -90,7 +90,7 @@ class ResetMountsTest extends OnTheLab {
     void singleFilesAndFoldersThatAreMountedElsewhereAreNamed() {
         run(
                 "cd /etc/kubernetes; touch policy.yaml; mkdir mine; mount --bind /srv/share/file policy.yaml; mount --bind mine /srv/view");
-        isRefused("what is mounted at /etc/kubernetes/policy.yaml, /srv/view");
+        isRefused("the file system mounted at /etc/kubernetes/policy.yaml, /srv/view");
     }
 
     @Test
@@ -179,7 +179,7 @@ class ResetMountsTest extends OnTheLab {
                 + " ln -s /srv/share /etc/kubernetes/pki; echo authority >/srv/share/ca.crt; mount -t tmpfs server:/home /root/.kube;"
                 + " echo \" server: $(base64 /srv/share/ca.crt)\" >/root/.kube/config");
         assertEquals(
-                List.of("the reset removes the links /etc/kubernetes/pki, but not the folders that they lead to"),
+                List.of("the reset removes the links /etc/kubernetes/pki, but not the directories that they lead to"),
                 warnings(reset()));
         assertEquals(
                 "/root/.kube/config /srv/share/ca.crt /srv/share/file",

@@ -76,7 +76,7 @@ class UndoneRestoreTest extends OnTheLab {
                 },
                 cancellation);
         var refusal = kha.plan(small).errors().toString();
-        assertTrue(refusal.contains("give the restore up"), refusal);
+        assertTrue(refusal.contains("abandon the restore"), refusal);
         applied(kha.undoRestore(small));
         assertEquals(List.of("before", "later"), secrets());
 

@@ -102,11 +102,11 @@ class WorkloadHostsTest extends OnTheLab {
 
     private void goesBack(Cluster refused, Cluster earlier) {
         var outcome = kha.apply(kha.plan(refused), Progress.console()).toString();
-        assertTrue(outcome.contains("containerd has its earlier configuration again"), outcome);
+        assertTrue(outcome.contains("containerd's configuration was rolled back"), outcome);
         cluster.hosts().forEach(host -> script.ssh(host.name(), "test ! -e " + DROP_IN + " && ctr version"));
         eventually("only the unfinished change is left", Duration.ofMinutes(3), () -> {
             var findings = kha.verify(earlier).findings();
-            return findings.size() == 1 && findings.toString().contains("did not end") ? "" : "found " + findings;
+            return findings.size() == 1 && findings.toString().contains("did not finish") ? "" : "found " + findings;
         });
         become(earlier);
     }

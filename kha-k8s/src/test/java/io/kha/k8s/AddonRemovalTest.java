@@ -180,7 +180,7 @@ class AddonRemovalTest extends WithSnapshots {
         patch(record + 1, "{labels: {status: uninstalling}}");
 
         var back = with(chart("mail", claim));
-        says("did not name: shop/Secret/key", kha.apply(kha.plan(back)));
+        says("did not list: shop/Secret/key", kha.apply(kha.plan(back)));
         assertTrue(has(CORE + "secrets/key"));
         assertEquals(List.of("shop/Secret/key"), lost(Converged.to(kha, back)));
         assertTrue(has(record + 1) && has(record + 2) && !has(CORE + "secrets/key"));

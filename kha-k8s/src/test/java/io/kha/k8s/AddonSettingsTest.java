@@ -148,7 +148,7 @@ class AddonSettingsTest extends WithSnapshots {
         var speaker = chart("speaker", workload("speaker", "hostNetwork: true"));
         var plan = kha.plan(
                 with(chart("shop", workload("shop", "hostNetwork: false")).podSecurity("baseline"), speaker));
-        says("holds in the namespace speaker", plan.problems());
+        says("is enforced in the namespace speaker", plan.problems());
         var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
         says("speaker/Deployment/speaker violates baseline (hostNetwork)", failed);
         says("podSecurity", failed);

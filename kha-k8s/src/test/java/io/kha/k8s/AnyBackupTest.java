@@ -284,7 +284,7 @@ class AnyBackupTest {
         var upgraded = cluster.with(c -> c.kubernetes(NEW));
         stopAt("m2", "kubeadm upgrade", kha.plan(upgraded));
         stopAt("m2", "script rebuild", kha.restore(cluster, backup));
-        says(kha.plan(upgraded).errors(), "a restore was begun");
+        says(kha.plan(upgraded).errors(), "a restore was started");
         fleet.host("m3").stop("kubelet.service");
         assertFalse(
                 kha.restore(cluster, backup).problems().toString().contains("keeps no snapshot"),
@@ -322,7 +322,7 @@ class AnyBackupTest {
                         .remedy(),
                 "1.33.5");
         var needless = kha.restore(cluster.with(c -> c.kubernetes(OLD)), backup).problems().stream()
-                .filter(it -> it.what().contains("only for their patch release"));
+                .filter(it -> it.what().contains("only because their Kubernetes patch version differs from the backup's"));
         says(needless.map(Problem::remedy).toList(), "1.33.5");
         restores(kha.restore(cluster, backup), "");
         isAsDefined(false);
@@ -403,7 +403,7 @@ class AnyBackupTest {
         says(
                 kha.restore(then.with(c -> c.masters(hosts("m4")).leaving(hosts("m1"))), backup)
                         .errors(),
-                "only leaving masters");
+                "all masters of the running cluster are leaving");
         apply(c -> c.kubernetes(NEW));
         stopAt("w1", "script rebuild", kha.restore(then, backup));
         assertTrue(fleet.ask("GET", MAPS + "/later", "", "").found());
@@ -411,7 +411,7 @@ class AnyBackupTest {
         assertFalse(fleet.host("w1").file("/var/lib/kha/restore-wiping").exists());
 
         stopAt("m5", "restore-prepare", kha.restore(then, backup));
-        says(kha.undoRestore(then).errors(), "the former data is of Kubernetes " + NEW);
+        says(kha.undoRestore(then).errors(), "the data from before the restore is for Kubernetes " + NEW);
     }
 
     @Test
@@ -499,7 +499,7 @@ class AnyBackupTest {
             says(kha.apply(kha.restore(then, backup)), "kube-apiserver:v" + OLD);
             var mirrored = kha.restore(
                     then.with(c -> c.images(i -> i.mirror("registry.k8s.io", "https://mirror.example.org"))), backup);
-            says(mirrored.problems(), "not tried before the wipe");
+            says(mirrored.problems(), "cannot test the download of packages and images");
             assertTrue(mirrored.diff().indexOf("script pull-image")
                     > mirrored.diff().indexOf("script rebuild"));
             fleet.registry(image -> true);
@@ -550,7 +550,7 @@ class AnyBackupTest {
         off("m3 m2");
         var advice = kha.plan(cluster).errors().toString();
         says(advice, "kha.backup(cluster, backup, \"m1\")");
-        says(advice, "put bare hosts in their place");
+        says(advice, "put clean hosts in their place");
         assertFalse(advice.contains("leaving"), advice);
 
         var survivor = Backup.at(folder.resolve("survivor"));

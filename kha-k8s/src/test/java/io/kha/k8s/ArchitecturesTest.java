@@ -96,14 +96,14 @@ class ArchitecturesTest extends WithSnapshots {
 
         var grown = cluster.with(c -> c.workers(hosts.subList(4, 6)));
         says(
-                "ip-10-0-0-5: the host is x86_64, but cni/bridge is for aarch64 (and 3 more): give programs for x86_64",
+                "ip-10-0-0-5: the host is x86_64, but cni/bridge is for aarch64 (and 3 more): provide binaries for x86_64",
                 kha.plan(grown).errors());
         says(
                 "the host is x86_64, but cni/bridge is for aarch64",
                 kha.verify(grown).findings());
         write("1.35.6/{arch}", "amd64", "kubelet kubectl cni/bridge");
         says(
-                "the host is x86_64, but kube-proxy is for aarch64: give",
+                "the host is x86_64, but kube-proxy is for aarch64: provide",
                 kha.plan(grown).errors());
 
         write("1.35.6/{arch}", "amd64", NODE); // a worker needs no control plane

@@ -178,7 +178,7 @@ class BackupTest {
     void aBareHostTakesThePlaceOfALostMaster() {
         var backup = backedUp();
         fleet.crash(fleet.hosts().get(0));
-        assertTrue(kha.restore(cluster, backup).errors().toString().contains("a bare host in its place"));
+        assertTrue(kha.restore(cluster, backup).errors().toString().contains("a clean host in its place"));
         cluster = cluster.with(c -> c.masters(Hosts.range("10.0.0.2", 3)));
         var plan = kha.restore(cluster, backup);
         assertTrue(plan.summary().matches("(?s).*peers 10.0.0.1\\b.*switch them off.*"), plan::summary);
@@ -207,7 +207,7 @@ class BackupTest {
             } catch (Effects.Died e) {
                 fleet.crash(fleet.hosts().get(last % 3));
                 fleet.boot(fleet.hosts().get(last % 3));
-                refused += kha.plan(cluster).errors().toString().contains("a restore was begun") ? 1 : 0;
+                refused += kha.plan(cluster).errors().toString().contains("a restore was started") ? 1 : 0;
                 assertDoesNotThrow(
                         () -> {
                             kha.apply(kha.restore(cluster, backup)).orThrow();

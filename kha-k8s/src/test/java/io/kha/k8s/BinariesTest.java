@@ -186,7 +186,7 @@ class BinariesTest {
         refuses(bad, "unknown flag: --nope");
         assertTrue(kha.apply(kha.plan(cluster.with(c -> c.kubernetes("1.36.3"))))
                 .toString()
-                .contains("the program's version is Kubernetes v1.35.6"));
+                .contains("the binary's version is Kubernetes v1.35.6"));
     }
 
     @Test
@@ -200,7 +200,7 @@ class BinariesTest {
                 restarts().subList(8, 12));
         assertTrue(plan.diff().contains("script drain: cordon ip-10-0-0-6"));
         assertFalse(host(0).below("/opt/kubernetes").stream().anyMatch(path -> path.matches(".*1\\.35.*/kube.*")));
-        refuses(cluster, "no way back");
+        refuses(cluster, "the only way to downgrade");
     }
 
     @Tag("slow")
@@ -245,10 +245,10 @@ class BinariesTest {
                 .endpoint(cluster.endpoint())
                 .network(cluster.network())
                 .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
-        refuses(kubeadm, "made from binaries");
+        refuses(kubeadm, "set up without kubeadm");
         kha.apply(kha.resetCluster(cluster)).orThrow();
         become(kubeadm);
-        refuses(cluster, "kubeadm has made the node");
+        refuses(cluster, "the node was set up with kubeadm");
     }
 
     private Cluster of2015() {

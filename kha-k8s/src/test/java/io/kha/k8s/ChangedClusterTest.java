@@ -184,7 +184,7 @@ class ChangedClusterTest {
         var changed = with(k -> k.certSans("api.example.org"));
         refuses(
                 kha.plan(with(k -> k.kubelet(Map.of("clusterDomain", "other.local")))),
-                "a running cluster keeps: clusterDomain");
+                "cannot change in a running cluster: clusterDomain");
         refuses(kha.plan(changed.with(c -> c.kubernetes("1.36.3"))), "one after the other");
         fleet.crash(fleet.host(masters.get(2).name()));
         Converged.postponed(kha.plan(changed, masters.get(2).name()), "needs all masters");
@@ -209,7 +209,7 @@ class ChangedClusterTest {
         assertTrue(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)
                 .isEmpty());
         refuses(kha.rotate(cluster, Rotation.DISTRUST_OLD), "Rotation.ISSUE_NEW");
-        refuses(kha.rotate(cluster, Rotation.ISSUE_NEW, Rotation.Key.ETCD_CA), "this call names [ETCD_CA]");
+        refuses(kha.rotate(cluster, Rotation.ISSUE_NEW, Rotation.Key.ETCD_CA), "you named [ETCD_CA]");
         refuses(kha.rotate(cluster.with(c -> c.masters(masters)), Rotation.ISSUE_NEW), "not part of the cluster");
         refuses(kha.rotate(cluster.with(c -> c.workers(List.of())), Rotation.ISSUE_NEW), "would lose the API");
         var worker = fleet.host("ip-10-0-0-11");

@@ -110,7 +110,7 @@ class ChartLossesTest extends WithSnapshots {
         assertEquals(List.of(), lost(first));
         says("to shop 1.0.1 (sha256", first.diff());
         says(
-                "did not name: shop/StatefulSet/db, shop/Secret/key",
+                "did not list: shop/StatefulSet/db, shop/Secret/key",
                 assertInstanceOf(Outcome.Failed.class, kha.apply(first)));
         assertInstanceOf(Outcome.Failed.class, kha.apply(first));
         assertEquals(3, uids(DB, KEY, CLAIMS + "/disk-db-0").size());
@@ -132,7 +132,7 @@ class ChartLossesTest extends WithSnapshots {
 
         var empty = with(chart("1.0.2", moved.replace("other", "\"{{ .Values.password }}\"")));
         says(
-                "did not name: shop/Secret/key (the chart shop removes or empties these keys: key)",
+                "did not list: shop/Secret/key (the chart shop removes or empties these keys: key)",
                 assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(empty))));
         assertEquals(List.of("shop/Secret/key"), lost(Converged.to(kha, empty)));
     }
@@ -147,7 +147,7 @@ class ChartLossesTest extends WithSnapshots {
         apply(newer);
         assertFalse((newer.toJson() + fleet.log()).contains("c3dvcmRmaXNo"));
         says(
-                "goes back from shop 10.0.0 to shop 9.1.0",
+                "is downgraded from shop 10.0.0 to shop 9.1.0",
                 kha.plan(with(chart("9.1.0", DEPLOYMENT))).problems());
     }
 
@@ -155,7 +155,7 @@ class ChartLossesTest extends WithSnapshots {
     void theClaimsOfReplicasThatGoAreNamed() {
         apply(kha.plan(with(chart("1.0.0", database(3, "whenScaled: Delete")))));
         var fewer = with(chart("1.0.0", database(2, "whenScaled: Delete")));
-        says("did not name: shop/PersistentVolumeClaim/disk-db-2", kha.apply(kha.plan(fewer)));
+        says("did not list: shop/PersistentVolumeClaim/disk-db-2", kha.apply(kha.plan(fewer)));
         assertEquals(List.of("shop/PersistentVolumeClaim/disk-db-2"), lost(Converged.to(kha, fewer)));
         assertEquals(List.of(), uids(CLAIMS + "/disk-db-2"));
         apply(kha.plan(with(chart("1.0.0", database(1, "whenScaled: Retain")))));
@@ -264,7 +264,7 @@ class ChartLossesTest extends WithSnapshots {
         var backup = newFile();
         kha.backup(earlier, backup);
         var later = with(chart("2.0.0", DEPLOYMENT));
-        says("did not name: shop/Secret/key", kha.apply(kha.restore(later, backup)));
+        says("did not list: shop/Secret/key", kha.apply(kha.restore(later, backup)));
         apply(kha.plan(later)); // only ends the restore
         assertEquals(List.of("shop/Secret/key"), lost(Converged.to(kha, later)));
     }

@@ -86,7 +86,7 @@ class ChartUpgradesTest extends WithSnapshots {
         var after = maps.values("end: new");
         var wanted = with(web, after.name("a"), after.name("b"));
         says(
-                "did not name: default/ConfigMap/a-old (deleted, because the chart a no longer gives it); default/ConfigMap/b-old",
+                "did not list: default/ConfigMap/a-old (deleted, because the chart a no longer contains it); default/ConfigMap/b-old",
                 kha.apply(kha.plan(wanted)));
         assertFalse(isUpgraded("web"));
 
@@ -125,7 +125,7 @@ class ChartUpgradesTest extends WithSnapshots {
 
         var wanted = with(chart("shop", file, crd("second", "length")));
         says(
-                "did not name: CustomResourceDefinition/queues.example.org (the chart shop no longer defines spec.size",
+                "did not list: CustomResourceDefinition/queues.example.org (the chart shop no longer defines spec.size",
                 kha.apply(kha.plan(wanted)));
         says("no longer defines spec.size", Converged.to(kha, wanted).destroys());
     }
@@ -153,7 +153,7 @@ class ChartUpgradesTest extends WithSnapshots {
                 with(chart("a", file, secret.formatted("a", "old")), chart("b", file, secret.formatted("b", "old")))));
         var wanted =
                 with(chart("a", file, secret.formatted("a", "new")), chart("b", file, secret.formatted("c", "old")));
-        says("did not name", kha.apply(kha.plan(wanted)));
+        says("did not list", kha.apply(kha.plan(wanted)));
         var plan = kha.plan(wanted);
         says("destroys 1 object, values in 1 object", plan.summary());
         fleet.failAt(

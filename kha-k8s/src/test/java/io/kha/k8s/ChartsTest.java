@@ -256,7 +256,7 @@ class ChartsTest extends WithSnapshots {
         }
         var template = folder.resolve("shop/templates/app.yaml");
         Files.move(template, folder.resolve("app.yaml"));
-        says("did not name: shop/Deployment/shop", kha.apply(kha.plan(wanted)));
+        says("did not list: shop/Deployment/shop", kha.apply(kha.plan(wanted)));
         Files.move(folder.resolve("app.yaml"), template);
         showsNoSecret(Converged.to(kha, wanted));
         says("\"level\":\"info\"", fleet.ask("GET", map, "", "").body());

@@ -163,14 +163,14 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         var founder = hosts.get(0).name();
         fleet.crash(host(0));
         says(
-                "kha does not take it from a running cluster",
+                "kha does not remove it from a running cluster",
                 kha.plan(without, founder).errors());
 
         fleet.boot(host(0));
         host(0).delete("/etc/kubernetes/kha-init.yaml");
         for (var version : List.of("1.35.6", "1.36.3")) {
             says(
-                    "kha does not take it from a running cluster",
+                    "kha does not remove it from a running cluster",
                     kha.plan(without.with(c -> c.kubernetes(version))).errors());
         }
 
@@ -281,15 +281,15 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         cluster = cluster.with(c -> c.kubernetes("1.24.3"));
         build("units");
         var changed = cluster.with(c -> c.kubeadm(k -> k.kubeProxy(Map.of("mode", "ipvs"))));
-        assertFalse(kha.plan(changed).problems().toString().contains("takes back"));
+        assertFalse(kha.plan(changed).problems().toString().contains("reverts"));
         fleet.ask(
                 "PATCH",
                 PROXY,
                 "application/merge-patch+json",
                 "{spec: {template: {spec: {priorityClassName: mine}}}}");
-        assertFalse(kha.plan(cluster).problems().toString().contains("takes back"));
+        assertFalse(kha.plan(cluster).problems().toString().contains("reverts"));
         says(
-                "kubeadm 1.24.3 writes the DaemonSet anew with the settings, and takes back your changes of priorityClassName",
+                "kubeadm 1.24.3 rewrites the DaemonSet with the settings, and reverts your changes to priorityClassName",
                 kha.plan(changed).problems());
         become(changed);
         assertFalse(get(PROXY).contains("mine"));

@@ -238,9 +238,9 @@ class DefinedFilesTest {
         assertEquals(List.of("kube-apiserver", "kubelet"), restarted(FULL));
 
         fleet.program("curl", (host, argv, input) -> Program.ok("{\"issuer\": \"https://login.example.org/\"}"));
-        assertTrue(kha.verify(FULL).findings().toString().contains("so no token logs in"));
+        assertTrue(kha.verify(FULL).findings().toString().contains("so the apiserver rejects all its tokens"));
         fleet.program("curl", (host, argv, input) -> Program.failed(60, "curl: (60) SSL certificate problem"));
-        assertTrue(kha.verify(FULL).findings().toString().contains("logins may fail there: curl: (60)"));
+        assertTrue(kha.verify(FULL).findings().toString().contains("OIDC authentication may fail there: curl: (60)"));
     }
 
     @Test

@@ -325,7 +325,7 @@ class DuringRotationTest {
         var said = stage(Rotation.DISTRUST_OLD).errors() + " "
                 + kha.rotate(cluster, Rotation.ISSUE_NEW, Rotation.Key.ETCD_CA).errors()
                 + kha.status(cluster).unfinished();
-        assertTrue(said.contains("stage trust-both, so distrust-old is out of turn"), said);
+        assertTrue(said.contains("stage trust-both, so distrust-old is not the next stage"), said);
         assertFalse(said.contains("_"), said);
     }
 

@@ -138,7 +138,7 @@ class ExistingEtcdTest {
         says(
                 kha.plan(CLUSTER.with(c -> c.etcd(Etcd.external().members(HOSTS.get(3)))))
                         .errors(),
-                "has an existing etcd");
+                "uses an existing etcd");
         says(kha.plan(with(e -> e.keyFile("/etc/key"))).errors(), "etcd.existing.keyFile");
         host(0).write("/etc/kubernetes/manifests/etcd.yaml", "");
         says(kha.resetCluster(CLUSTER).errors(), "would destroy a member");
@@ -217,7 +217,7 @@ class ExistingEtcdTest {
         says(findings, "https://10.0.0.5:2379 (curl: (7)");
         assertTrue(kha.plan(CLUSTER).isUpToDate());
         fleet.crash(host(5));
-        says(kha.plan(CLUSTER).errors(), "no member of etcd answers", "timed out");
+        says(kha.plan(CLUSTER).errors(), "no etcd member answers", "timed out");
     }
 
     @Test
@@ -226,7 +226,7 @@ class ExistingEtcdTest {
         says(
                 kha.plan(with(e -> e.endpoints(OutsideEtcd.urls(HOSTS.subList(6, 8)))))
                         .errors(),
-                "different etcds");
+                "different etcd clusters");
         var second =
                 CLUSTER.with(c -> c.masters(HOSTS.get(3)).workers(List.of()).endpoint(Endpoint.vip("10.0.0.81")));
         says(failure(second), "keys of another cluster");

@@ -266,7 +266,7 @@ class GivenNetworksTest {
                         kha.plan(cluster.with(c -> c.network(Cni.none(PODS)).addons(Addons.of(chart))))),
                 "no longer have the pool " + PODS);
         var own = chart.values("ipam: {operator: {clusterPoolIPv4PodCIDRList: ['{podSubnet}']}}");
-        says(networkLosses(kha.plan(cluster.with(c -> c.network(Cni.chart(PODS, own))))), "no Service answers");
+        says(networkLosses(kha.plan(cluster.with(c -> c.network(Cni.chart(PODS, own))))), "Services stop working");
 
         var second = cluster.with(c -> c.addons(Addons.of(Manifests.of("second", SETTINGS))));
         says(kha.plan(second).problems(), "it is a network for pods");

@@ -396,11 +396,11 @@ class HostsForWorkloadsTest {
     @Test
     void aPolicyWithWhichNoKubeletStartsIsRefused() {
         given(Layout.STACKED);
-        says(errors(FIRST, Map.of("cpuManagerPolicy", "static")), "unless some are reserved");
+        says(errors(FIRST, Map.of("cpuManagerPolicy", "static")), "unless some CPUs are reserved");
         says(
                 errors(SPARE, Map.of("cpuManagerPolicy", "static", "kubeReserved", Map.of("cpu", "0m"))),
-                "unless some are reserved");
-        says(errors(FIRST, Map.of("memoryManagerPolicy", "Static")), "unless some is reserved");
+                "unless some CPUs are reserved");
+        says(errors(FIRST, Map.of("memoryManagerPolicy", "Static")), "unless some memory is reserved");
         says(errors(FIRST, Map.of("memoryManagerPolicy", "static")), "Static for memory");
         assertEquals(
                 "[]",

@@ -271,17 +271,17 @@ class HostsOwnFilesTest {
     void theKeyThatEncryptsStays_andAnotherIsALoss() {
         running(encrypted(TWO, "one=1"));
         refuses(flag(TWO, APISERVER, FLAG, KEYS), KEYS + ", which kube-apiserver's flag " + FLAG);
-        refuses(encrypted(TWO, "one=2"), "it writes with aescbc one for secrets");
-        refuses(flag(encrypted(TWO, "one=1"), APISERVER, FLAG, "keys.yaml"), "it writes with aescbc one for secrets");
+        refuses(encrypted(TWO, "one=2"), "It encrypts with aescbc one for secrets");
+        refuses(flag(encrypted(TWO, "one=1"), APISERVER, FLAG, "keys.yaml"), "It encrypts with aescbc one for secrets");
 
         Function<String, Cluster> ofKubeadm = text -> flag(
                 TWO.with(c -> c.kubeadm(k -> k.file(APISERVER, "keys", ConfigFile.text(text)))),
                 APISERVER,
                 FLAG,
                 Kubeadm.path(APISERVER, "keys"));
-        refuses(ofKubeadm.apply(keys("two=2")), "it writes with aescbc one for secrets");
+        refuses(ofKubeadm.apply(keys("two=2")), "It encrypts with aescbc one for secrets");
         Converged.to(kha, ofKubeadm.apply(keys("two=2", "one=1")));
-        refuses(ofKubeadm.apply(keys("one=1")), "it writes with aescbc two for secrets");
+        refuses(ofKubeadm.apply(keys("one=1")), "It encrypts with aescbc two for secrets");
         refuses(ofKubeadm.apply(keys("two=2", "one=1").replace("[secrets]", "[configmaps]")), "aescbc two for secrets");
         assertEquals(List.of("encryption-key aescbc one"), destroyed(ofKubeadm.apply(keys("two=2"))));
     }
@@ -289,7 +289,7 @@ class HostsOwnFilesTest {
     @Test
     void encryptionBeginsOnlyWithAWayToReadWhatIsStored() {
         running(PLAIN);
-        refuses(encrypted(PLAIN, "one=1"), "it writes with identity for secrets");
+        refuses(encrypted(PLAIN, "one=1"), "It encrypts with identity for secrets");
         assertEquals(List.of(), destroyed(encrypted(PLAIN, "one=1", "identity")));
     }
 
@@ -344,8 +344,8 @@ class HostsOwnFilesTest {
         assertTrue(host.text(repository).contains("mirror"));
 
         keepsFolders(first);
-        refuses(encrypted(units, "one=2"), "it writes with aescbc one");
-        refuses(units, "it writes with aescbc one");
+        refuses(encrypted(units, "one=2"), "It encrypts with aescbc one");
+        refuses(units, "It encrypts with aescbc one");
         reachesOneMaster(
                 encrypted(units, "one=1", "two=2"),
                 new Op.Unit("kube-apiserver.service", Op.Unit.Action.RESTART)::equals,

@@ -176,7 +176,7 @@ class KeptClusterTest {
     void upgradesThatCannotWorkAreRefused() {
         given(cluster);
         refuses(kha.plan(cluster.with(c -> c.kubernetes("1.37.0"))), "upgrade to 1.36 first");
-        refuses(kha.plan(cluster.with(c -> c.kubernetes("1.34.5"))), "no way back");
+        refuses(kha.plan(cluster.with(c -> c.kubernetes("1.34.5"))), "the only way to downgrade");
         fleet.ask(
                 "POST",
                 "/apis/policy/v1/namespaces/kube-system/poddisruptionbudgets",
@@ -214,7 +214,7 @@ class KeptClusterTest {
         assertEquals(last.warnings(), kha.plan(last).problems());
         refuses(
                 kha.plan(base.with(c -> c.masters(masters.get(0)).leaving(List.of(masters.get(4))))),
-                "the cluster would end");
+                "would destroy the cluster");
     }
 
     @SlowAfterFirstCase
@@ -366,7 +366,7 @@ class KeptClusterTest {
         given(cluster);
         var old = cluster.with(c -> c.masters(masters.get(0)));
         var problems = kha.resetCluster(old).problems().toString();
-        assertTrue(problems.contains("these go on running: 10.0.0.2, 10.0.0.3"), problems);
+        assertTrue(problems.contains("they keep running: 10.0.0.2, 10.0.0.3"), problems);
         refuses(kha.plan(old.with(c -> c.kubernetes("1.36.3"))), "add all masters to the definition");
     }
 
@@ -377,7 +377,7 @@ class KeptClusterTest {
                 .workers(workers.subList(0, 2))
                 .network(cluster.network())
                 .programs(cluster.programs())));
-        refuses(kha.plan(cluster), "add the endpoint and apply; then add the masters");
+        refuses(kha.plan(cluster), "add the endpoint and apply, then add the masters");
         become(cluster.with(c -> c.masters(masters.get(0))));
         assertTrue(become(cluster).problems().toString().contains("the API is away while the only apiserver restarts"));
     }
@@ -388,7 +388,7 @@ class KeptClusterTest {
     void hostsAndClustersAreReset(String layout) {
         layout(layout);
         given(cluster);
-        refuses(kha.resetHosts(cluster, masters.get(0).name()), "the host is a member of etcd");
+        refuses(kha.resetHosts(cluster, masters.get(0).name()), "the host is an etcd member");
         kha.apply(Plan.read(
                         cluster, kha.resetHosts(cluster, workers.get(0).name()).toJson()))
                 .orThrow();

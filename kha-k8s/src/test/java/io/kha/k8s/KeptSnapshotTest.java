@@ -112,7 +112,7 @@ class KeptSnapshotTest extends WithSnapshots {
         Files.writeString(folder.resolve("etcd"), "#!/bin/sh\n# 3.7.0\n");
         says("etcd 3.7.0 cannot use the data of etcd 3.5.36", kha.apply(kha.plan(cluster)));
         says("3.5.36", fleet.host("ip-10-0-0-5").text("/usr/local/bin/etcd"));
-        says("give etcd 3.5 or 3.6", kha.plan(cluster).errors());
+        says("use etcd 3.5 or 3.6", kha.plan(cluster).errors());
         Files.writeString(folder.resolve("etcd"), "#!/bin/sh\n# 3.6.5\n");
         apply(kha.plan(cluster));
         assertTrue(kha.plan(cluster).isEmpty());
@@ -221,7 +221,7 @@ class KeptSnapshotTest extends WithSnapshots {
 
         host(0).stop("kha-etcd.service");
         says(
-                "before an upgrade, but no member of etcd is healthy",
+                "before an upgrade, but no etcd member is healthy",
                 kha.plan(newer()).errors());
         apply(kha.restore(cluster, backup));
         assertEquals(List.of(), kept());

@@ -82,7 +82,7 @@ class LostFilesTest {
         master.delete(SCHEDULER);
         master.delete(K8S + "kubelet.conf");
         says(kha.plan(verbose(Kubeadm.Component.SCHEDULER)).errors(), "the definition changes its settings");
-        says(kha.plan(UPGRADED).errors(), "apply the running version first");
+        says(kha.plan(UPGRADED).errors(), "first apply the definition with the version that is running");
         Converged.to(kha, CLUSTER);
         master.delete(SCHEDULER);
         fleet.failAt(

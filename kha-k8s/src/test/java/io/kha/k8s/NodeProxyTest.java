@@ -112,7 +112,7 @@ class NodeProxyTest {
             kha.apply(kha.plan(grown, WORKER.name())).orThrow();
             var moved = ONE.with(
                     c -> c.masters(List.of(HOSTS.get(1), HOSTS.get(2), SPARE)).leaving(List.of(HOSTS.get(0))));
-            refused(kha.plan(moved, WORKER.name()), "its proxy knows only the masters 10.0.0.1, of which none stays");
+            refused(kha.plan(moved, WORKER.name()), "its API proxy lists only the masters 10.0.0.1, which are all being removed");
             fleet.heal(worker);
             assertEquals(List.of("endpoint/proxy"), findings(kha, grown));
 
@@ -191,7 +191,7 @@ class NodeProxyTest {
                     .contains("//127.0.0.1:8443"));
             refused(kha.plan(balanced), "has a proxy on every node");
             refused(kha.plan(ONE.with(c -> c.endpoint(Endpoint.vip("10.0.0.80")))), "has a proxy on every node");
-            refused(kha.plan(ONE.with(c -> c.endpoint(Endpoint.nodeProxy().port(7443)))), "have the port 8443");
+            refused(kha.plan(ONE.with(c -> c.endpoint(Endpoint.nodeProxy().port(7443)))), "use the port 8443");
         }
     }
 

@@ -231,7 +231,7 @@ class NodesTest {
     void theLastWorkersLeaveWithAWarning() {
         deploy("web", 2, "");
         var alone = cluster.with(c -> c.workers(List.of()).leaving(List.of(w1, w2)));
-        has(Converged.to(kha, alone).problems(), "no node takes ordinary pods", "set mastersRunPods");
+        has(Converged.to(kha, alone).problems(), "no node accepts ordinary pods", "set mastersRunPods");
         assertEquals(0, ready("web"));
 
         patch("/api/v1/nodes/m1", "{spec: {taints: null}}");
@@ -240,7 +240,7 @@ class NodesTest {
         assertFalse(kha.plan(alone.with(c -> c.kubernetes("1.36.3")))
                 .problems()
                 .toString()
-                .contains("no node takes"));
+                .contains("no node accepts"));
     }
 
     @Test

@@ -134,7 +134,7 @@ class OtherInstallersTest {
         says(
                 kha.plan(found.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60)))))
                         .errors(),
-                "started without kubeadm's");
+                "kubelets do not read kubeadm's");
         host(3).install("curl", "1.0-1");
         says(
                 kha.plan(found.with(c -> c.workers(HOSTS.subList(2, 4)).programs(MADE.programs())))
@@ -180,7 +180,7 @@ class OtherInstallersTest {
         says(
                 kha.plan(stacked.with(c -> c.kubeadm(k -> k.certificatesDir("/etc/kubernetes/other"))))
                         .errors(),
-                "can only give it up");
+                "cannot be added or changed");
         var backup = Backup.at(folder.resolve("backup"));
         kha.backup(stacked, backup);
         var reset = kha.resetCluster(stacked);

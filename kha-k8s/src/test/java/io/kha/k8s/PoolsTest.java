@@ -146,7 +146,7 @@ class PoolsTest {
                 labels(GPU).has("node-role.kubernetes.io/gpu") || labels(MASTER).has("tier"));
 
         var changed = relabelled.taints("gpu=no:NoSchedule", "off:NoExecute").kubelet(Map.of("maxPods", 40));
-        says(Converged.to(kha, cluster.with(c -> c.pools(changed))).problems(), "off:NoExecute ends all pods");
+        says(Converged.to(kha, cluster.with(c -> c.pools(changed))).problems(), "off:NoExecute immediately evicts all pods");
         assertEquals(Set.of("gpu=no:NoSchedule", "off:NoExecute", "foreign:NoSchedule"), taints(GPU));
         assertEquals(40, maxPods(GPU));
 
@@ -300,11 +300,11 @@ class PoolsTest {
         assertEquals(
                 List.of(),
                 kha.plan(Layout.EXTERNAL.upgraded(cluster, folder, 1)).problems());
-        says(kha.plan(cluster.with(c -> c.mastersRunPods(false))).problems(), "no node takes ordinary pods");
+        says(kha.plan(cluster.with(c -> c.mastersRunPods(false))).problems(), "no node accepts ordinary pods");
         says(
                 kha.plan(cluster.with(c -> c.pools(MASTERS.taints("CriticalAddonsOnly:NoSchedule"))))
                         .problems(),
-                "no node takes ordinary pods");
+                "no node accepts ordinary pods");
     }
 
     @Test

@@ -111,8 +111,7 @@ class PortraitsTest {
         assertEquals(
                 portrait.startsWith("amazon")
                         ? List.of(
-                                "only 6500 MiB are free on /, where the node keeps its images, which leaves little for those of"
-                                        + " your pods and of upgrades")
+                                "only 6500 MiB are free on /, where the node keeps its images, which leaves little space for the images of your pods and of upgrades")
                         : List.of(),
                 problems);
         kha.apply(plan).orThrow();

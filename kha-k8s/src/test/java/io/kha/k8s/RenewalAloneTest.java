@@ -248,7 +248,7 @@ class RenewalAloneTest extends WithSeededHosts {
         "init, already a master",
         "init, etcd is stacked",
         "external, etcd is external",
-        "binaries, made from binaries"
+        "binaries, set up without kubeadm"
     })
     void aDefinitionThatMistakesTheNodesIsRefused(String layout, String words) {
         var ofKubeadm = cluster;

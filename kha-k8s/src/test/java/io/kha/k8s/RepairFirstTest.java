@@ -395,7 +395,7 @@ class RepairFirstTest {
         var wanted = edited.with(c -> c.kubernetes("1.37.2"));
         says(kha.plan(edited).postponed(), "etcd/configured");
         says(kha.plan(wanted.with(c -> c.workers(List.of()))).postponed(), "etcd/configured");
-        says(kha.plan(wanted).errors(), "only when these have left: [m3]", "the change of hosts alone");
+        says(kha.plan(wanted).errors(), "cannot restart until these hosts have left: [m3]", "only the hosts changed");
         kha.apply(kha.plan(moved)).orThrow();
         kha.apply(kha.plan(wanted)).orThrow();
     }

@@ -201,13 +201,13 @@ class RotatedObjectsTest {
                     return false;
                 },
                 Fault.exit(1, "never"));
-        assertTrue(failure(first()).said().endsWith("start: default/bare, default/spared"));
+        assertTrue(failure(first()).said().endsWith("started with: default/bare, default/spared"));
         fleet.ask(
                 "PATCH",
                 PODS + "/spared",
                 MERGE,
                 json("{metadata: {annotations: {io.kha/reloads-credentials: 'true'}}}"));
-        assertTrue(first().errors().get(0).what().endsWith("start: default/bare"));
+        assertTrue(first().errors().get(0).what().endsWith("started with: default/bare"));
         fleet.ask("DELETE", PODS + "/bare", "", "");
         kha.apply(first()).orThrow();
     }
@@ -216,7 +216,7 @@ class RotatedObjectsTest {
     void thePlanNamesPodsWithoutAWorkload() {
         create(PODS, json("{metadata: {name: bare}, spec: {nodeName: ip-10-0-0-11}}"));
         var diff = first().diff();
-        assertTrue(diff.contains("the stage cannot end while they run: default/bare"), diff);
+        assertTrue(diff.contains("the rotation stage cannot finish while they run: default/bare"), diff);
     }
 
     @Test

@@ -106,12 +106,12 @@ class SnapshotTimerTest extends WithSnapshots {
     void verifyNamesTheCause_andAFailureDeletesNothing() {
         build("units");
         var plan = planWith(TIMER.keep(1));
-        says("does not run", findings());
+        says("is not running", findings());
         apply(plan);
         var first = taken();
         host(0).fillDisk();
         fleet.advance(HOUR);
-        says("60 min old, and its last run has failed: /var/lib/kha/backups/timer has 0 MiB free", findings());
+        says("60 min old, and the timer's last run has failed: /var/lib/kha/backups/timer has 0 MiB free", findings());
         assertEquals(Finding.Severity.WARNING, findings().get(0).severity());
         fleet.advance(HOUR.multipliedBy(2));
         assertEquals(Finding.Severity.ERROR, findings().get(0).severity());
@@ -192,12 +192,12 @@ class SnapshotTimerTest extends WithSnapshots {
         kha.snapshots(cluster).stream()
                 .filter(kept -> !kept.byTimer())
                 .forEach(kept -> fleet.host(kept.master().name()).delete("/var/lib/kha/backups/" + kept.name()));
-        says("a rotation has replaced", refusal(() -> kha.restore(cluster, before)));
+        says("have since been rotated", refusal(() -> kha.restore(cluster, before)));
         var after = taken().get(0);
         assertEquals(List.of(), kha.restore(cluster, after).errors());
 
         host(4).write("/var/lib/kha/backups/timer/" + after.name() + "/identity", "a".repeat(32));
-        says("is of another cluster", refusal(() -> kha.copy(cluster, after, newFile())));
+        says("belongs to another cluster", refusal(() -> kha.copy(cluster, after, newFile())));
     }
 
     @Test

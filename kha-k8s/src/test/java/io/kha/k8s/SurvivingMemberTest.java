@@ -98,7 +98,7 @@ class SurvivingMemberTest extends WithSnapshots {
                 "the surviving member ip-10-0-0-3 has newer data than ip-10-0-0-2",
                 refusal(() -> kha.backup(cluster, newFile(), host(1).name())));
         says(
-                "ip-10-0-0-1 does not answer: take the surviving member ip-10-0-0-3",
+                "ip-10-0-0-1 does not answer: back up from the surviving member ip-10-0-0-3",
                 refusal(() -> kha.backup(cluster, newFile(), host(0).name())));
         assertThrows(IllegalArgumentException.class, () -> kha.backup(cluster, newFile(), host(5).name()));
         kha.backup(cluster, newFile(), host(2).name());

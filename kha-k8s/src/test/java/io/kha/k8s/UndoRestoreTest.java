@@ -183,14 +183,14 @@ class UndoRestoreTest {
                 kha.plan(cluster).errors(),
                 kha.verify(cluster).findings(),
                 assertThrows(KhaException.class, () -> backUp("none")))) {
-            says(said, "give the restore up", "kha.undoRestore(cluster)");
+            says(said, "abandon the restore", "kha.undoRestore(cluster)");
         }
         assertEquals(List.of(), applied(kha.undoRestore(cluster)).destroys());
         has("later");
         says(kha.apply(wrong), "out of date");
 
         stopAt("restore-swap", hosts.subList(2, 3), kha.restore(cluster, backup));
-        says(kha.plan(cluster).errors(), "to go back to the data from before the restore");
+        says(kha.plan(cluster).errors(), "to roll back to the data from before the restore");
         applied(kha.undoRestore(cluster));
         has("later");
 
@@ -200,8 +200,8 @@ class UndoRestoreTest {
         var undo = kha.undoRestore(cluster);
         says(
                 undo.problems(),
-                "takes back every change since the restore",
-                "revision goes back",
+                "reverts every change since the restore",
+                "revision decreases",
                 "deletes /var/lib/etcd/undone-restore");
         says(ids(undo), "restore/restarted");
         assertEquals(
@@ -304,8 +304,8 @@ class UndoRestoreTest {
         host(1).delete(DATA + "/before-restore");
         says(
                 kha.undoRestore(cluster).errors(),
-                "without the former data: [" + hosts.get(1) + "]",
-                "the snapshot that a master kept");
+                "without the data from before the restore: [" + hosts.get(1) + "]",
+                "a master kept a snapshot");
         reinstall(1);
         cluster.masters().forEach(master -> fleet.host(master.name()).stop("kubelet.service"));
         applied(kha.undoRestore(cluster));
@@ -323,7 +323,7 @@ class UndoRestoreTest {
                 "members that the definition lacks: https://10.0.0.2:2380");
         cluster = cluster.with(c -> c.workers(hosts.subList(3, 5)));
         applied(kha.plan(cluster));
-        says(kha.undoRestore(cluster).errors(), "have joined since", "make these hosts bare");
+        says(kha.undoRestore(cluster).errors(), "have joined since", "first reset these hosts with");
         cluster = cluster.with(c -> c.kubernetes("1.36.3"));
         applied(kha.plan(cluster));
         host(0).write("/etc/kubernetes/pki/sa.pub", "rotated");
@@ -334,7 +334,7 @@ class UndoRestoreTest {
                 "encryption keys that the definition lacks",
                 "have changed since the restore: /etc/kubernetes/pki/sa.pub",
                 "the masters run 1.36.3");
-        lacks(errors, "make these hosts bare");
+        lacks(errors, "first reset these hosts with");
     }
 
     @Test
@@ -342,7 +342,7 @@ class UndoRestoreTest {
         var backup = backedUp();
         applied(kha.resetCluster(cluster));
         stopAt("restore-swap", hosts, kha.restore(cluster, backup));
-        says(kha.undoRestore(cluster).errors(), "cannot be given up", "no member has the data");
+        says(kha.undoRestore(cluster).errors(), "cannot be abandoned", "no member has the data");
         applied(kha.restore(cluster, backup));
         says(kha.undoRestore(cluster).errors(), "cannot be undone", "no member has the data");
     }
@@ -354,7 +354,7 @@ class UndoRestoreTest {
         create("since");
         stopAt("restore-swap", hosts.subList(2, 3), kha.restore(cluster, backup));
         var second = kha.restore(cluster, other);
-        says(second.problems(), "begins anew");
+        says(second.problems(), "starts over");
         lacks(second.problems(), "deletes");
         applied(second);
         has("later");
@@ -406,7 +406,7 @@ class UndoRestoreTest {
         says(kha.restore(cluster, backup).errors(), "mount etcd's disk");
         says(kha.undoRestore(cluster).errors(), "mount etcd's disk", "remove /var/lib/kha/restore");
         host(0).delete("/var/lib/kha/restore");
-        says(kha.restore(cluster, backup).problems(), "begins anew");
+        says(kha.restore(cluster, backup).problems(), "starts over");
         applied(kha.undoRestore(cluster));
         has("later");
     }
@@ -421,7 +421,7 @@ class UndoRestoreTest {
         says(kha.undoRestore(cluster).errors(), "members that the definition lacks", ".leaving(..)");
         var leaving = cluster.with(c -> c.leaving(hosts.subList(0, 1)));
         if (swapped) {
-            says(kha.undoRestore(leaving).errors(), "the snapshot that a master kept");
+            says(kha.undoRestore(leaving).errors(), "a master kept a snapshot");
             reinstall(4);
         }
         applied(kha.undoRestore(leaving));

@@ -126,6 +126,6 @@ class UnfinishedWorkTest extends WithSeededHosts {
         interrupt(restore(), "restore-swap");
         assertEquals(List.of("restore[]"), unfinished());
         assertTrue(remedy().contains("kha.restore("));
-        assertTrue(kha.renew(cluster).errors().toString().contains("a restore was begun"));
+        assertTrue(kha.renew(cluster).errors().toString().contains("a restore was started"));
     }
 }

@@ -158,8 +158,8 @@ class UsersChangesTest {
         patch(MAPS + "coredns", "{data: {Corefile: \".:53 {\\n forward . 192.0.2.53\\n}\"}}");
         keepKubeProxyFromAllNodes();
         var problems = kha.plan(newer).problems();
-        says(problems, "coredns: kubeadm 1.31.2 takes back your changes of resources, the Corefile's upstream server");
-        says(problems, "kube-proxy: kubeadm 1.31.2 takes back your changes of nodeSelector:");
+        says(problems, "coredns: kubeadm 1.31.2 reverts your changes to resources, the Corefile's upstream server");
+        says(problems, "kube-proxy: kubeadm 1.31.2 reverts your changes to nodeSelector:");
 
         fleet.ask("DELETE", PROXY, "", "");
         says(kha.plan(newer).errors(), "`kubectl -n kube-system delete configmap kube-proxy`");
@@ -216,7 +216,7 @@ class UsersChangesTest {
                 (host, argv, input) -> argv.contains("--feature-gates=Gone=true")
                         ? Program.failed(1, "unrecognized feature gate: Gone")
                         : Program.ok("Kubernetes v1.34.3\n"));
-        says(kha.apply(kha.plan(cluster)), "does not take its feature gates: unrecognized feature gate: Gone");
+        says(kha.apply(kha.plan(cluster)), "does not accept its feature gates: unrecognized feature gate: Gone");
     }
 
     @ParameterizedTest

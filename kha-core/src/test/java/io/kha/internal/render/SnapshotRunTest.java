@@ -111,7 +111,7 @@ class SnapshotRunTest {
                 + "/damage ] || [ \"$2\" != snapshot ] || printf x | dd \"of=$4\" conv=notrunc status=none; }";
         assertEquals("""
             the snapshot does not match etcd's checksum
-            etcd gave no whole snapshot, so nothing was changed. If etcd is damaged, call restore again: for one hour, its plan goes on without a snapshot
+            etcd returned no complete snapshot, so nothing was changed. If etcd is damaged, start the restore again: for the next hour, it continues without a snapshot
             T-restore-1.failed
             old
             T-restore-1

@@ -38,7 +38,7 @@ public final class CommandOutput {
     /** The exception for a command without a usable answer. */
     public static UnknownRead unknown(Seen seen, Read.Command command) {
         var words = seen.get(command).exit() == CommandAnswer.NO_TIME
-                ? "it did not finish within " + command.timeout().toSeconds() + " s"
+                ? "it did not end within " + command.timeout().toSeconds() + " s"
                 : "";
         return new UnknownRead(seen.host(), command, UnknownRead.Why.UNANSWERED, words);
     }

@@ -53,12 +53,12 @@ public final class LinkFaults {
             int size = Integer.parseInt(arrived.getOrDefault(link.source() + " " + Probe.key(need), "0"));
             var answer = sent.getOrDefault(link.target() + " " + Probe.key(need), "");
             if (size == 0 && !answer.equals("open")) { // a refusal alone may be a firewall's
-                blocked(link, need, "packets for " + need + " do not arrive", over, "let " + need + " pass");
+                blocked(link, need, "packets for " + need + " do not get", over, "let " + need + " pass");
             } else if (need.protocol() == NeededTraffic.TCP && answer.isEmpty() && !unopened.test(need)) {
                 blocked(
                         link,
                         need,
-                        need + " gives no answers to packets that arrive",
+                        need + " gives no answers to packets that get",
                         over,
                         "let the answers of " + need + " pass");
             } else if (link.measures(need)) {
@@ -70,7 +70,7 @@ public final class LinkFaults {
         if (largest < 0 || largest >= own) {
             return; // a closed port has its own finding
         }
-        var lost = "packets of " + own + " bytes, the sender's MTU, do not arrive";
+        var lost = "packets of " + own + " bytes, the sender's MTU, do not get";
         if (largest < Probe.SMALL) {
             add(
                     link,

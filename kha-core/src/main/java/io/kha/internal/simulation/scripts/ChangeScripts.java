@@ -66,7 +66,7 @@ record ChangeScripts(SimulatedHost host) {
 
     void upgradeAddons(byte[] script) {
         if (document(script, "InitConfiguration").has("patches")) {
-            throw new OpFailure(1, "CoreDNS cannot be given its rights: invalid Yaml document separator");
+            throw new OpFailure(1, "CoreDNS cannot be given its RBAC permissions: invalid Yaml document separator");
         }
         List.of("kube-proxy", "coredns").forEach(new KubeadmAddons(host)::setImage);
     }

@@ -62,7 +62,7 @@ final class RestoreScripts {
                 .noneMatch(member -> member.host() == host
                         && etcd.hasQuorum(member.cluster())
                         && member.cluster().alarms.isEmpty())) {
-            throw new OpFailure(1, "the restored etcd takes no write");
+            throw new OpFailure(1, "the restored etcd accepts no writes");
         }
     }
 

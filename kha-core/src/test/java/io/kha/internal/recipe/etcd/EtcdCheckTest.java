@@ -16,10 +16,10 @@ class EtcdCheckTest {
         3 | 3 |
         4 | 5 |
         0 | 1 | 0 of 1 members are known to be healthy, and etcd needs 1
-        2 | 3 | 2 of 3 members are known to be healthy, and etcd needs 2; if the others are down, one more failure stops etcd and the API
+        2 | 3 | one more failure stops etcd and the API: 2 of 3 members are known to be healthy, and etcd needs 2
         1 | 3 | 1 of 3 members are known to be healthy, and etcd needs 2
-        3 | 4 | 3 of 4 members are known to be healthy, and etcd needs 3; if the others are down, one more failure stops etcd and the API
-        3 | 5 | 3 of 5 members are known to be healthy, and etcd needs 3; if the others are down, one more failure stops etcd and the API
+        3 | 4 | one more failure stops etcd and the API: 3 of 4 members are known to be healthy, and etcd needs 3
+        3 | 5 | one more failure stops etcd and the API: 3 of 5 members are known to be healthy, and etcd needs 3
         """)
     void margin(int healthy, int members, String what) {
         assertEquals(

@@ -23,20 +23,20 @@ class EtcdVersionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             running 3.5.30   | new 3.5.24     | ''
-            running 3.5.30   | new 3.5.9      | give etcd 3.5.24 or later
+            running 3.5.30   | new 3.5.9      | use etcd 3.5.24 or later
             running 3.5.32   | new 3.6.0-rc.1 | ''
             running 3.5.31   | new 3.6.5      | apply etcd 3.5.32 first
             container 3.5.4  | new 3.6.5      | apply etcd 3.5.32 first
             running 3.6.10   | new 3.7.0      | apply etcd 3.6.11 first
             running 3.4.13   | new 3.5.36     | ''
-            running 3.5.36   | new 3.7.0      | give etcd 3.5 or 3.6
-            running 3.5.36   | new 4.5.0      | give etcd 3.5 or 3.6
-            running 3.6.5    | new 3.5.36     | give etcd 3.6 or 3.7
-            container 3.6.5  | new 3.5.36     | give etcd 3.6 or 3.7
+            running 3.5.36   | new 3.7.0      | use etcd 3.5 or 3.6
+            running 3.5.36   | new 4.5.0      | use etcd 3.5 or 3.6
+            running 3.6.5    | new 3.5.36     | use etcd 3.6 or 3.7
+            container 3.6.5  | new 3.5.36     | use etcd 3.6 or 3.7
             stopped 3.6.5    | new 3.5.36     | ''
-            stopped 3.7.0    | new 3.5.36     | give etcd 3.7 or 3.8
-            running 3.5.36   | ''             | make sure that both programs run on this host
-            ''               | new 3.5.36     | make sure that both programs run on this host
+            stopped 3.7.0    | new 3.5.36     | use etcd 3.7 or 3.8
+            running 3.5.36   | ''             | make sure that both binaries run on this host
+            ''               | new 3.5.36     | make sure that both binaries run on this host
             """)
     void decides(String old, String next, String remedy) {
         var answers = Map.of(

@@ -83,7 +83,7 @@ class ClosedPortsTest {
     private static List<String> warnings(Kha kha, Cluster cluster) {
         return kha.plan(cluster).problems().stream()
                 .map(Object::toString)
-                .filter(problem -> !problem.contains("kha-k8s") && !problem.contains("no node takes ordinary pods"))
+                .filter(problem -> !problem.contains("kha-k8s") && !problem.contains("no node accepts ordinary pods"))
                 .toList();
     }
 
