@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.Definition;
+import io.kha.Endpoint;
+import io.kha.Etcd;
 import io.kha.Hosts;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the README and the pages show is what the examples run and the library says. */
 class ReadmeTest {
     private static final Path README = Path.of("..", "README.md");
+    private static final Path EMBEDDING = Path.of("../docs/guides/java/embedding.md");
     private static final Pattern REGION = Pattern.compile("(?s) *// tag::(\\w+)\\[]\\n(.*?) *// end::\\1\\[]");
     private static final Pattern LINK = Pattern.compile("]\\((?!http)([^)#\\s]*)(?:#([^)\\s]*))?\\)");
     private static final Cluster TWO = Simulated.cluster().with(c -> c.workers("192.168.60.82"));
@@ -50,6 +54,32 @@ class ReadmeTest {
             shown.addAll(blocks(Files.readString(page), "java"));
         }
         assertEquals(regions, shown);
+    }
+
+    @Test
+    void readme_showsTheClusterOfInit_inYamlAndInJava(@TempDir Path folder) throws IOException {
+        // spotless:off
+        // tag::readme[]
+        var cluster = Cluster.of("prod", c -> c
+          .kubernetes("1.36.4")
+          .masters("10.0.0.11", "10.0.0.12", "10.0.0.13")
+          .workers("10.0.0.21", "10.0.0.22")
+          .endpoint(Endpoint.nodeProxy())
+          .network(Cni.flannel("10.244.0.0/16"))
+          .etcd(Etcd.stacked()));
+        // end::readme[]
+        // spotless:on
+        var yaml = blocks(Files.readString(README), "yaml").get(0);
+        assertEquals(cluster, Definition.read(Files.writeString(folder.resolve("cluster.yaml"), yaml)));
+        assertEquals(cluster, Definition.read(Path.of("../kha-cli/src/main/resources/io/kha/cli/cluster.yaml")));
+    }
+
+    /** bin/release-tests makes a project of the first Java block and the first XML block. */
+    @Test
+    void javaGuide_beginsWithAWholeProject() throws IOException {
+        var page = Files.readString(EMBEDDING);
+        assertTrue(blocks(page, "java").get(0).contains("class TryOut"));
+        assertTrue(blocks(page, "xml").get(0).endsWith("</project>\n"));
     }
 
     @Test
@@ -243,7 +273,7 @@ class ReadmeTest {
                 "<artifactId>kha-bom</artifactId>" + version,
                 "<artifactId>junit-jupiter</artifactId>" + junit.substring(0, junit.indexOf("</version>")),
                 surefire.substring(0, surefire.indexOf("</version>")))) {
-            assertTrue(Files.readString(README).contains(line), line);
+            assertTrue(Files.readString(EMBEDDING).contains(line), line);
         }
     }
 
@@ -263,8 +293,8 @@ class ReadmeTest {
                         .programs(io.kha.Programs.present())
                         .masters("192.168.60.71", "192.168.60.72")
                         .endpoint(
-                                io.kha.Endpoint.vip("192.168.60.80").on("eth0").port(8443))
-                        .network(io.kha.Cni.flannel("10.244.0.0/16"))));
+                                Endpoint.vip("192.168.60.80").on("eth0").port(8443))
+                        .network(Cni.flannel("10.244.0.0/16"))));
         var shown = e.getMessage().lines().map(line -> "    " + line).toList();
         assertTrue(
                 Files.readString(Path.of("../docs/reference/definition.md")).contains(String.join("\n", shown)),

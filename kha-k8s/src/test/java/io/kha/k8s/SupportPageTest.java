@@ -66,7 +66,7 @@ class SupportPageTest {
     @TempDir
     Path folder;
 
-    /** A row's cells by their columns' headings, without the numbers of notes. */
+    /** A row's cells by their columns' headings, without the remarks in parentheses. */
     private record Row(String name, Map<String, String> cells, String since, List<String> shownBy) {}
 
     /** A way to ask for a row, and what kha's refusal of it has to match. */
@@ -82,7 +82,7 @@ class SupportPageTest {
         for (var block :
                 Files.readString(ROOT.resolve("docs/reference/support.md")).split("\n\n", -1)) {
             var lines = block.lines()
-                    .map(line -> List.of(line.replaceAll("\\(\\d+\\)", "").split(" *\\| *", -1)))
+                    .map(line -> List.of(line.replaceAll("\\(.*?\\)", "").split(" *\\| *", -1)))
                     .toList();
             if (block.startsWith("|") && lines.get(0).contains("shown by")) {
                 lines.stream().skip(2).forEach(line -> rows.add(row(lines.get(0), line)));
@@ -133,6 +133,8 @@ class SupportPageTest {
                 .map(row -> () -> assertEquals(
                         row.cells().values().stream()
                                 .filter(cell -> !cell.matches("refused|not tried|-"))
+                                // Hosts that imitate RHEL are hosts of the lab too.
+                                .map(cell -> cell.equals("imitated") ? "real" : cell)
                                 .toList(),
                         row.shownBy().stream()
                                 .map(name -> evidence.getOrDefault(name, "there is no " + name))
@@ -205,7 +207,7 @@ class SupportPageTest {
             case "adopt" -> new Request("kubeadm", c -> on(c).adopt(HOSTS.get(0)));
             case "upgrade Kubernetes", "upgrade from binaries" ->
                 new Request("upgrades clusters from 1.15", c -> change(c, b -> b.kubernetes(next(c))));
-            case "go from Docker to containerd", "containerd" ->
+            case "migrate from Docker to containerd", "containerd" ->
                 defining("with Docker only", b -> b.runtime(ContainerRuntime.containerd()));
             case "hold workers at their version" ->
                 defining("1.25 or later", b -> b.maintenance(m -> m.holdWorkers(true)));
@@ -223,7 +225,7 @@ class SupportPageTest {
                                 Cni.flannel("10.245.0.0/16"))
                         .serviceSubnet("10.112.0.0/16")
                         .kubeadm(k -> k.bindPort(7443)));
-            case "join by a printed command" ->
+            case "join with a join command" ->
                 new Request("no kubeadm to join", c -> on(c).joinCommand(c, Duration.ofHours(1)));
             case "update and reboot hosts", "forecast drains" ->
                 defining("1\\.15", b -> b.maintenance(m -> m.hostUpdate("first")));
@@ -242,39 +244,39 @@ class SupportPageTest {
                 new Request(notKhas, c -> {
                     var unused = on(c).undoRestore(c);
                 });
-            case "recover from the last member" ->
+            case "recover from the last etcd member" ->
                 new Request(notKhas, c -> on(c).backup(c, backup, HOSTS.get(0).name()));
-            case "CAs whose keys stay outside" -> new Request("signs the certificates", c -> on(c).requests(c));
+            case "external CAs, without their keys" -> new Request("signs the certificates", c -> on(c).requests(c));
             default -> choice(row);
         };
     }
 
     private Request choice(String row) {
         return switch (row) {
-            case "no kube-proxy" ->
+            case "kube-proxy replacement" ->
                 defining("1\\.19", b -> b.network(Cni.none(PODS)).serviceProxy(ServiceProxy.none()));
-            case "a cloud provider" ->
+            case "a cloud controller manager" ->
                 defining("1\\.15", b -> b.cloudProvider(CloudProvider.external().providerId(name(), "sim://1")));
             case "dual stack" ->
                 defining(
                         "1\\.23",
                         b -> b.dualStack(DualStack.of("fd00:10:244::/56", "fd00:10:96::/112")
                                 .address(name(), "fd00::1")));
-            case "pools of nodes" ->
+            case "node pools" ->
                 defining("1\\.15", b -> b.pools(Pool.masters().labels(Map.of("tier", "a"))));
             case "masters that run pods" -> defining("1\\.15", b -> b.mastersRunPods(true));
-            case "Helm charts", "a chart's repository with a login" ->
+            case "Helm charts", "a private chart repository" ->
                 defining(
                         "no charts",
                         b -> b.addons(Addons.of(Chart.of("shop", "oci://example.org", "shop", "1.0.0"))
                                 .helm(Path.of("target", "stand-ins", "kubectl"))));
-            case "Cilium by name" ->
+            case "Cilium" ->
                 defining("no charts", b -> b.network(Cni.cilium("10.244.0.0/16", "1.20.0"))
                         .addons(Addons.none().helm(Path.of("target", "stand-ins", "kubectl"))));
-            case "Calico by name" ->
+            case "Calico" ->
                 defining("no charts", b -> b.network(Cni.calico("10.244.0.0/16", "3.32.1"))
                         .addons(Addons.none().helm(Path.of("target", "stand-ins", "kubectl"))));
-            case "a network as a list" ->
+            case "a CNI plugin from several add-ons" ->
                 defining(
                         "1\\.16",
                         b -> b.network(Cni.install(
@@ -291,7 +293,7 @@ class SupportPageTest {
                         b -> b.addons(Addons.of(
                                 Manifests.of("map", "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}")
                                         .podSecurity("baseline"))));
-            case "settings of the DNS" -> defining("1\\.11", b -> b.dns(d -> d.replicas(3)));
+            case "CoreDNS settings" -> defining("1\\.11", b -> b.dns(d -> d.replicas(3)));
             case "OIDC and files" ->
                 defining(
                         "1\\.15",
@@ -307,11 +309,11 @@ class SupportPageTest {
             case "hardening" -> defining("1\\.25", b -> b.hardening(Hardening.cis()));
             case "kubelets' serving certificates" ->
                 defining("1\\.15", b -> b.pki(p -> p.kubeletServingCertificates(true)));
-            case "snapshots by a timer" ->
+            case "scheduled etcd snapshots" ->
                 defining("cannot schedule snapshots", b -> b.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
-            case "Kubernetes' own packages" -> defining("own packages lack", b -> b.programs(PACKAGES));
+            case "Kubernetes from apt or dnf packages" -> defining("own packages lack", b -> b.programs(PACKAGES));
             case "downloads" -> defining("1\\.24", b -> b.downloads(d -> d));
-            case "a bundle" -> defining("1\\.24", b -> b.downloads(d -> d.bundle(folder.resolve("bundle"))));
+            case "an air-gapped bundle" -> defining("1\\.24", b -> b.downloads(d -> d.bundle(folder.resolve("bundle"))));
             default -> throw new AssertionError("this test cannot ask for \"" + row + "\": add a case for that row");
         };
     }
