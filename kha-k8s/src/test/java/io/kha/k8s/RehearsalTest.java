@@ -145,7 +145,7 @@ class RehearsalTest {
         backedUp();
         var empty = Backup.from(new ByteArrayInputStream(new byte[0])).encrypted(Secret.of("right"));
         says("is empty]", kha.rehearse(cluster, empty).failures());
-        says("is empty): take another", assertThrows(KhaException.class, () -> kha.restore(cluster, empty)));
+        says("is empty): use another", assertThrows(KhaException.class, () -> kha.restore(cluster, empty)));
     }
 
     @Test
