@@ -43,7 +43,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
         }
         return ApiRelease.of(cluster).resetSkipsPhases()
                 ? JOIN
-                : JOIN.replaceFirst(" -f --skip[^`]*", "").replaceFirst("; a reset.*", "");
+                : JOIN.replaceFirst(" -f --skip[^`]*", "").replaceFirst("\\. A reset.*", "");
     }
 
     private final boolean anyVersion;
