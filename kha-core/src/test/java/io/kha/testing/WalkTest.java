@@ -57,6 +57,11 @@ class WalkTest {
     }
 
     @Test
+    void theSameWithAWorkerThatAnInterruptedRestoreLeftOut() {
+        assertEquals("", walk(36, ""));
+    }
+
+    @Test
     void theSameInACloud() {
         assertEquals("", walk(InACloud.FIRST_SEED, ""));
     }

@@ -120,8 +120,10 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                 return refusal.get();
             }
         }
-        // A host that has no note by now was installed anew, and joins like any bare host.
-        if (stage.compareTo(Restore.Stage.COMMITTED) < 0 && (!restore.swaps() || progress.isCommitted(restore.id()))) {
+        // Any other host that has no note by now was reinstalled, and joins like a bare host.
+        if (stage.compareTo(Restore.Stage.COMMITTED) < 0
+                && (!restore.swaps() || progress.isCommitted(restore.id()))
+                && !wasLeftOut(seen, progress)) {
             return Decision.satisfied();
         }
         if (stage == Restore.Stage.STOPPED && restore.reached(stage, seen)) {
@@ -143,6 +145,18 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                         : List.of();
             case DONE -> end(seen, fleet);
         });
+    }
+
+    /** A worker that the interrupted restore did not name may have lost its Node, which a kubelet registers only when it starts. */
+    private boolean wasLeftOut(Seen seen, RestoreProgress progress) {
+        var cluster = progress.fleet().cluster();
+        return stage == Restore.Stage.STOPPED
+                && !restore.swaps()
+                && !restore.reached(stage, seen)
+                && Roles.isNode(seen)
+                && !Roles.isMaster(seen)
+                && !cluster.etcdMembers().contains(seen.host())
+                && progress.committed().isPresent();
     }
 
     private Optional<Decision> refusal(RestoreProgress progress) {
