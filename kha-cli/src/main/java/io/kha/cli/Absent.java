@@ -10,7 +10,7 @@ final class Absent {
             names = "--absent",
             paramLabel = "HOST",
             split = ",",
-            description = "Go on without these hosts if they do not answer.")
+            description = "Continue without these hosts if they are unreachable.")
     private List<String> hosts = new ArrayList<>();
 
     String[] names() {

@@ -19,13 +19,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "adopt",
-        description = "Writes the definition of a cluster that kha or kubeadm made. Changes nothing.",
+        description = "Writes the definition of an existing kha or kubeadm cluster. Changes nothing.",
         footer = {"%nExample:", "  kha adopt 10.0.0.11 --file prod.yaml"})
 final class Adopt extends HostsCommand {
-    @Parameters(paramLabel = "MASTER", description = "The address of any master.")
+    @Parameters(paramLabel = "MASTER", description = "The address of any control plane node.")
     private String master = "";
 
-    @Option(names = "--port", paramLabel = "N", description = "The port of sshd on the hosts. Default: 22.")
+    @Option(names = "--port", paramLabel = "N", description = "The SSH port of the hosts. Default: 22.")
     private int port = 22;
 
     @Mixin
@@ -48,8 +48,7 @@ final class Adopt extends HostsCommand {
                 return Main.DONE;
             }
             var cluster = kha.adopt(Host.of(master).port(port), Wording.COMMAND);
-            cluster.warnings()
-                    .forEach(warning -> terminal().err().println(terminal().shown(warning)));
+            terminal().warn(coded(ErrorCode.INVALID_DEFINITION, cluster.warnings()));
             var text = Definition.toYaml(cluster, where -> {
                 var name = where.replace('/', '_');
                 secrets.add(file.resolveSibling(name));
@@ -62,7 +61,7 @@ final class Adopt extends HostsCommand {
         }
         people().println("Wrote " + file + ". Read it, then run kha plan.");
         if (!secrets.isEmpty()) { // a warning has told what they are
-            people().println("kha has not copied its secrets. The warnings say what they are. First put them into:");
+            people().println("kha did not copy the secrets that the warnings name. Before you plan, put them into these files:");
             secrets.forEach(secret -> people().println("  " + secret));
         }
         return Main.DONE;

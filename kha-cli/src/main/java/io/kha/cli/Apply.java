@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "apply",
-        description = "Makes the hosts what the definition says: builds, changes or upgrades.",
+        description = "Builds, changes or upgrades the cluster to match the definition.",
         footer = {"%nExamples:", "  kha apply", "  kha apply plan.json --yes"})
 final class Apply extends ChangingCommand {
     @Mixin
@@ -28,14 +28,14 @@ final class Apply extends ChangingCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "PLAN",
-            description = "A saved plan. The apply does no more than it shows.")
+            description = "A saved plan. kha makes only the changes that this plan shows.")
     private @Nullable Path saved;
 
     @Option(
             names = "--window",
             paramLabel = "FROM-UNTIL",
             description =
-                    "Begin nodes only in these hours, such as 22:00-04:00 or '22:00-04:00 Europe/Berlin'. Exits with 2 if work remains.")
+                    "A maintenance window: start work on a node only in these hours, such as 22:00-04:00 or '22:00-04:00 Europe/Berlin'. Exits with 2 if work remains.")
     private @Nullable String window;
 
     @Override
@@ -52,7 +52,7 @@ final class Apply extends ChangingCommand {
         if (saved != null && saved.toString().matches(".*\\.ya?ml")) {
             throw new KhaException(
                     ErrorCode.INVALID_CALL,
-                    "a saved plan was expected, not " + saved + ". For a definition, run kha apply --file " + saved);
+                    "a saved plan was expected, not " + saved + ". For a definition, run `kha apply --file " + saved + "`");
         }
     }
 
@@ -64,6 +64,15 @@ final class Apply extends ChangingCommand {
     @Override
     List<Cluster> stages(Kha kha, Cluster cluster) {
         return saved == null ? kha.stages(cluster) : List.of(cluster);
+    }
+
+    @Override
+    void suggestNext(Plan applied) {
+        if (applied.identity().isEmpty()) {
+            next("get a kubeconfig for kubectl", "kubeconfig", applied.cluster().name() + ".conf");
+        } else {
+            super.suggestNext(applied);
+        }
     }
 
     @Override

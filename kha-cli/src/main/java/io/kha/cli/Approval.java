@@ -13,10 +13,10 @@ import picocli.CommandLine.Option;
 final class Approval {
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask, unless something is destroyed that is not accepted.")
+            description = "Skip the prompt, unless the plan destroys something that --accept-loss does not cover.")
     private boolean yes;
 
-    @Option(names = "--confirm", paramLabel = "CLUSTER", description = "Do not ask at all. Takes the cluster's name.")
+    @Option(names = "--confirm", paramLabel = "CLUSTER", description = "Skip the prompt even if data is destroyed. The value must be the cluster's name.")
     private @Nullable String name;
 
     /** @throws KhaException without the approval */
@@ -44,7 +44,7 @@ final class Approval {
         if (name != null && !name.equals(cluster)) {
             throw new KhaException(
                     ErrorCode.INVALID_CALL,
-                    "Nothing was changed: --confirm names " + name + ", but the definition is that of " + cluster
+                    "Nothing was changed: --confirm names " + name + ", but the definition is for the cluster " + cluster
                             + ".");
         }
         if (name != null || (yes && !destroys)) {
@@ -59,9 +59,10 @@ final class Approval {
         terminal.err().flush();
         var answer = terminal.in().readLine();
         if (answer == null) {
+            terminal.err().println();
             throw new KhaException(
                     ErrorCode.CANCELLED,
-                    "\nNothing was changed, because nobody answered. To go on without a question, add " + options
+                    "\nNothing was changed, because nobody answered. To skip the prompt, add " + options
                             + ".");
         }
         if (!answer.strip().equals(destroys ? cluster : "yes")) {

@@ -2,7 +2,6 @@ package io.kha.cli;
 
 import io.kha.Cluster;
 import io.kha.ErrorCode;
-import io.kha.Event;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.RunEvent;
@@ -17,12 +16,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "backup",
-        description = "Writes etcd's data and the cluster's keys into a new file.",
+        description = "Backs up etcd and the cluster's CAs and keys to a new file.",
         footer = {"%nExample:", "  kha backup prod.backup --encryption-key backup.key"})
 final class BackupCommand extends ClusterCommand {
     @Parameters(
             paramLabel = "BACKUP",
-            description = "The file to write, or - for standard output. It has all Secrets of the cluster.")
+            description = "The file to write, or - for standard output. It contains all Secrets of the cluster.")
     private Path target = Path.of("");
 
     @Mixin
@@ -31,13 +30,13 @@ final class BackupCommand extends ClusterCommand {
     @Option(
             names = "--survivor",
             paramLabel = "HOST",
-            description = "Read this member's disk, for when etcd's quorum is lost for good.")
+            description = "Read the data from this etcd member's disk. Use it when etcd has permanently lost quorum.")
     private @Nullable String survivor;
 
     @Option(
             names = "--snapshot",
             paramLabel = "HOST:NAME",
-            description = "Copy this snapshot, which kha snapshots lists. A reset deletes those on the hosts.")
+            description = "Copy a snapshot that kha snapshots lists. A reset deletes the snapshots on the hosts.")
     private @Nullable String snapshot;
 
     @Override
@@ -59,9 +58,7 @@ final class BackupCommand extends ClusterCommand {
 
     @Override
     void heard(RunEvent event) {
-        if (event.event() instanceof Event.Warned) {
-            terminal().err().println(event);
-        }
+        terminal().warn(event.event());
     }
 
     @Override
@@ -75,6 +72,11 @@ final class BackupCommand extends ClusterCommand {
             return Main.DONE;
         }
         result("Wrote and checked " + target + ".", Map.of("file", target.toString(), "snapshotBytes", size));
+        if (survivor == null) {
+            next("test that the backup can be restored", key.command("rehearse", target));
+        } else {
+            next("remove or replace the lost hosts in the definition, and restore", key.command("restore", target));
+        }
         return Main.DONE;
     }
 }

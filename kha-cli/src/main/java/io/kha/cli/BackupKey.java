@@ -16,11 +16,18 @@ final class BackupKey {
             names = "--encryption-key",
             paramLabel = "FILE",
             description =
-                    "A file with the backup's passphrase or random bytes. A lost or added final line end is tolerated.")
+                    "A file with the backup's passphrase or random bytes. A missing or extra trailing newline is tolerated.")
     private @Nullable Path key;
 
     static boolean isStream(Path file) {
         return file.toString().equals("-");
+    }
+
+    /** The words of another command on the same backup. */
+    String[] command(String name, Path file) {
+        return key == null
+                ? new String[] {name, file.toString()}
+                : new String[] {name, file.toString(), "--encryption-key", key.toString()};
     }
 
     Backup from(Path file, Terminal terminal) throws IOException {

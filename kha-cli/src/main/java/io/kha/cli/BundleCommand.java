@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bundle",
         description =
-                "Writes one file with the programs, images and charts for a site without Internet, or only tries the downloads. Needs skopeo.",
+                "Packs binaries, images and charts into one file for an air-gapped site, or tests the downloads. Needs skopeo.",
         footer = {
             "%nExamples:",
             "  kha bundle prod.bundle --arch amd64,arm64 --image example/shop:2.1",
@@ -45,26 +45,26 @@ final class BundleCommand extends Subcommand {
     @Option(
             names = "--without-image",
             paramLabel = "NAME",
-            description = "Leave out an image, or with a * at the end all whose names begin so.")
+            description = "Exclude an image. A trailing * matches all names with that prefix.")
     private List<String> leftOut = new ArrayList<>();
 
     @Option(
             names = "--helm",
             paramLabel = "FILE",
             description =
-                    "A Helm that runs on this machine, for charts. Default: that for the masters, which runs only on Linux.")
+                    "A Helm binary for this machine, to render charts. Default: the masters' Helm binary, which runs only on Linux.")
     private @Nullable Path helm;
 
     @Mixin
     private Cache cache = new Cache();
 
-    @Option(names = "--check", description = "Write nothing: check the digests in a bundle, and show what it has.")
+    @Option(names = "--check", description = "Write nothing: check the digests in a bundle, and list its contents.")
     private boolean check;
 
     @Option(
             names = "--probe",
             description =
-                    "Write no bundle: try every address, digest, archive and image. Needs no host. Exits with 2 if one fails.")
+                    "Write no bundle: test every URL, digest, archive and image. Needs no host. Exits with 2 if one fails.")
     private boolean probe;
 
     @Override
@@ -109,7 +109,7 @@ final class BundleCommand extends Subcommand {
                 .flatMap(Downloads::bundle)
                 .orElseThrow(() -> new KhaException(
                         ErrorCode.INVALID_CALL,
-                        "the definition names no bundle: give a file, as in kha bundle prod.bundle"));
+                        "the definition names no bundle: give a file, as in `kha bundle prod.bundle`"));
     }
 
     private void options(Bundle.Options options) {

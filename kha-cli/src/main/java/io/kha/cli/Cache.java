@@ -9,8 +9,8 @@ import picocli.CommandLine.Option;
 final class Cache {
     @Option(
             names = "--cache",
-            paramLabel = "FOLDER",
-            description = "Keep downloads here. Default: kha in $XDG_CACHE_HOME, or else ~/.cache/kha.")
+            paramLabel = "DIR",
+            description = "The directory that caches downloads. Default: kha in $XDG_CACHE_HOME, or else ~/.cache/kha.")
     private @Nullable Path folder;
 
     Path folder(Map<String, String> environment) {

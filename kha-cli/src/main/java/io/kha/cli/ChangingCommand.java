@@ -2,10 +2,10 @@ package io.kha.cli;
 
 import io.kha.Cancellation;
 import io.kha.Cluster;
-import io.kha.Event;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Loss;
+import io.kha.Messages;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Progress;
@@ -32,13 +32,13 @@ abstract class ChangingCommand extends ClusterCommand {
             paramLabel = "KIND",
             split = ",",
             description =
-                    "Losses that need only a yes: empty-dir, pod, file, object, object-data, change-by-hand, add-on.")
+                    "Kinds of loss that --yes may approve: empty-dir, pod, file, object, object-data, change-by-hand, add-on.")
     private List<String> accepted = new ArrayList<>();
 
-    @Option(names = "--diff", description = "Show every change, and not only the steps.")
+    @Option(names = "--diff", description = "Show every step and every change.")
     private boolean diff;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Write a page that shows what each host did when.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Write an HTML timeline of the work on each host.")
     private @Nullable Path page;
 
     private final Timeline timeline = Timeline.create();
@@ -53,6 +53,11 @@ abstract class ChangingCommand extends ClusterCommand {
     /** The definitions that lead to one whose own plan is refused. */
     List<Cluster> stages(Kha kha, Cluster cluster) {
         return List.of(cluster);
+    }
+
+    /** Names the command that follows this plan's apply. */
+    void suggestNext(Plan applied) {
+        next("check the cluster's health", "verify");
     }
 
     Cancellation cancellation() {
@@ -93,7 +98,7 @@ abstract class ChangingCommand extends ClusterCommand {
                     terminal()
                             .err()
                             .println("\nThe stage of " + stages.get(i - 1).kubernetes()
-                                    + " is applied, and kha apply goes on from there. In this stage:");
+                                    + " is applied, and kha apply continues from there. In this stage:");
                 }
                 throw e;
             }
@@ -109,22 +114,19 @@ abstract class ChangingCommand extends ClusterCommand {
             var refusal = new KhaException(diagnostics.distinct().toList(), "the plan has errors", null).toMap();
             refusal.putAll(Map.of("outcome", "refused", "changes", earlierChanges, "problems", plan.problems()));
             result(plan.summary(), refusal);
+            explainRefusal(plan);
             return Main.FAILED;
         }
         if (plan.isEmpty() || plan.isForAnotherDefinition()) { // nothing to approve
             // A saved plan fails if the hosts need something by now, and the history may lack the definition.
-            var outcome = kha.apply(plan, event -> {
-                if (event instanceof Event.Warned) {
-                    terminal().err().println(event);
-                }
-            });
+            var outcome = kha.apply(plan, terminal()::warn);
             boolean done = outcome instanceof Outcome.Applied;
-            report(done || (!plan.saved() && !plan.postponed().isEmpty()) ? plan.summary() : outcome, outcome);
+            report(done || (!plan.saved() && !plan.postponed().isEmpty()) ? plan.summary() : text(outcome), outcome);
             return exit(outcome);
         }
         if (plan.saved()) {
             people().println(
-                            "The plan as it was saved. kha does only what is left of it, and refuses it if it is out of date:");
+                            "This is the plan as it was saved. kha skips finished steps, and refuses a plan that is out of date.");
         }
         people().print(shown(plan, diff));
         approval.require(terminal(), plan, accepted);
@@ -137,9 +139,16 @@ abstract class ChangingCommand extends ClusterCommand {
             if (plan.saved() && outcome instanceof Outcome.Applied applied && applied.changes() == 0) {
                 people().println("Nothing of this plan was left: nothing was built, changed or destroyed now.");
             }
-            report(outcome, outcome);
+            report(text(outcome), outcome);
+            if (!goesOn && outcome instanceof Outcome.Applied) {
+                suggestNext(plan);
+            }
             return exit(outcome);
         });
+    }
+
+    private String text(Outcome outcome) {
+        return log.verbose ? outcome.toString() : Messages.of(outcome);
     }
 
     private static int exit(Outcome outcome) {
@@ -159,6 +168,9 @@ abstract class ChangingCommand extends ClusterCommand {
             int changes = outcome.match(Outcome.Applied::changes, Outcome.Failed::changes, Outcome.Cancelled::changes);
             document.put("changes", earlierChanges + changes);
             result(text, document);
+            if (json() && outcome instanceof Outcome.Failed) {
+                terminal().err().println(terminal().shown(text));
+            }
         }
         if (page != null) {
             try {

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "check",
         description =
-                "Tries the ports, protocols and MTU between the hosts, and etcd's disks. Works on bare hosts too.",
+                "Runs preflight checks of ports, protocols, MTU and etcd disks. Needs no cluster yet.",
         footer = {"%nExample:", "  kha check --user ubuntu"})
 final class CheckCommand extends ClusterCommand {
     @Override
@@ -22,6 +22,10 @@ final class CheckCommand extends ClusterCommand {
 
     @Override
     int run(Kha kha, Cluster cluster) {
-        return reported(Interruption.cleansUp(terminal().err(), () -> kha.checkHosts(cluster)));
+        int exit = reported(Interruption.cleansUp(terminal().err(), () -> kha.checkHosts(cluster)));
+        if (exit == Main.DONE) {
+            next("see what kha would change on the hosts", "plan");
+        }
+        return exit;
     }
 }

@@ -4,7 +4,9 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Messages;
 import io.kha.Plan;
+import io.kha.Problem;
 import io.kha.Report;
 import io.kha.RunEvent;
 import io.kha.testing.SimulatedFleet;
@@ -15,11 +17,25 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** A command on the cluster that a file defines. */
 abstract class ClusterCommand extends HostsCommand {
+    /** The options that select the cluster and the way to it, which a suggested command needs too. */
+    private static final Set<String> CARRIED = Set.of(
+            "--file", "--simulated-in", "--user", "--key", "--ssh-config", "--inventory", "--known-hosts", "--pin");
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
     @Mixin
     private Login login = new Login();
 
@@ -28,7 +44,7 @@ abstract class ClusterCommand extends HostsCommand {
 
     @Option(
             names = "--simulated",
-            description = "Use hosts in memory, which last as long as this command. No real host is contacted.")
+            description = "Use simulated hosts that are discarded when the command exits. No real host is contacted.")
     private boolean simulated;
 
     /** Whether an apply has begun, which shows its downloads itself. */
@@ -73,7 +89,7 @@ abstract class ClusterCommand extends HostsCommand {
         if (simulated && simulatedIn.isGiven()) {
             throw new KhaException(
                     ErrorCode.INVALID_CALL,
-                    "--simulated forgets its hosts, and --simulated-in keeps them: give one of the two");
+                    "--simulated discards its hosts, but --simulated-in keeps them: use only one of the two");
         }
         checkOptions();
         boolean builds = simulated && needsCluster();
@@ -126,8 +142,33 @@ abstract class ClusterCommand extends HostsCommand {
 
     /** Prints a report, and returns its exit code. */
     final int reported(Report report) {
-        result(report, report);
+        result(log.verbose ? report : Messages.of(report), report);
         return report.healthy() ? Main.DONE : Main.DIFFERS;
+    }
+
+    /** Repeats the errors of a refused plan on standard error, so that a job's log has them when the result goes to a file. */
+    final void explainRefusal(Plan plan) {
+        if (json() || !terminal().hasOneReader()) {
+            terminal()
+                    .warn(plan.diagnostics().stream()
+                            .filter(it -> it.severity() == Problem.Severity.ERROR)
+                            .toList());
+        }
+    }
+
+    /** Names the command to run next, on standard error, so that the result stays the last line of standard output. */
+    final void next(String purpose, String... words) {
+        if (simulated || json()) {
+            return;
+        }
+        var options = Objects.requireNonNull(spec).options().stream()
+                .filter(option -> CARRIED.contains(option.longestName()))
+                .flatMap(option ->
+                        option.originalStringValues().stream().flatMap(it -> Stream.of(option.longestName(), it)));
+        var command = Stream.concat(Stream.of(words), options)
+                .map(word -> word.matches("[\\w./:=,+@-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+        terminal().err().println(terminal().shown("Next, " + purpose + ":") + "\n  kha " + command);
     }
 
     /** A diff has the lines of files and commands, which a break would falsify. */

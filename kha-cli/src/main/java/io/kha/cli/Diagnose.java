@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "diagnose",
-        description = "Writes an archive for a ticket: status, findings and logs, without secrets.",
+        description = "Writes a support archive with status, findings and logs, without secrets.",
         footer = {"%nExample:", "  kha diagnose ticket.zip"})
 final class Diagnose extends ClusterCommand {
     @Parameters(paramLabel = "ZIP", description = "The file to write.")

@@ -25,10 +25,10 @@ final class DrillCommand extends ClusterCommand {
             split = ",",
             paramLabel = "PART",
             description =
-                    "What to stop: controller-manager, scheduler, apiserver, load-balancer, keepalived, etcd. Default: all that another host can take over.")
+                    "The components to stop: controller-manager, scheduler, apiserver, load-balancer, keepalived, etcd. Default: all that another host can take over.")
     private List<String> parts = new ArrayList<>();
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Write the report as a page too.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Also write the report as HTML.")
     private @Nullable Path page;
 
     @Override

@@ -6,7 +6,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "host-keys",
-        description = "Lists the fingerprints of hosts whose keys are unknown.",
+        description = "Lists the fingerprints of SSH host keys that are not trusted yet.",
         footer = {"%nExample:", "  kha host-keys"})
 final class HostKeys extends Subcommand {
     @Mixin
@@ -31,7 +31,7 @@ final class HostKeys extends Subcommand {
         unknown.forEach((address, key) -> people().println(address + " " + key));
         terminal().err().println(unknown.isEmpty() ? "The keys of all hosts are known." : """
 
-                Compare each with what this prints on the host's own console:
+                Compare each fingerprint with the output of this command on the host's console:
                   ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
                 Then give --pin ADDRESS=SHA256:.. to kha, or log in once with ssh.""");
         document(Map.of("unknown", unknown));

@@ -1,6 +1,5 @@
 package io.kha.cli;
 
-import io.kha.Event;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.testing.SimulatedFleet;
@@ -53,10 +52,6 @@ abstract class HostsCommand extends Subcommand {
     final Kha reader(Login login, List<Host> asked) {
         var it = terminal();
         var hosts = hosts(login, folder -> SimulatedFleet.keptIn(folder, asked));
-        return Kha.over(hosts, options -> log.addTo(options).listener(told -> {
-            if (told.event() instanceof Event.Warned) {
-                it.err().println(it.shown(told.event()));
-            }
-        }));
+        return Kha.over(hosts, options -> log.addTo(options).listener(told -> it.warn(told.event())));
     }
 }

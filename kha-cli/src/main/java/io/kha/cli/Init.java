@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "init",
-        description = "Writes a definition to begin with.",
+        description = "Writes a starter cluster definition.",
         footer = {
             "%nExamples:",
             "  kha init",
@@ -32,7 +32,7 @@ final class Init extends Subcommand {
             names = "--inventory",
             paramLabel = "FILE",
             description =
-                    "Take hosts, pools, logins, and kubespray's version and networks from this inventory of Ansible, a file or a folder.")
+                    "Import hosts, pools, SSH settings, and kubespray's version and networks from this Ansible inventory file or directory.")
     private @Nullable Path inventory;
 
     @Option(
@@ -53,7 +53,7 @@ final class Init extends Subcommand {
             names = "--etcd",
             paramLabel = "GROUP",
             split = ",",
-            description = "The inventory's groups of etcd's members. Default: etcd.")
+            description = "The inventory's groups of etcd members. Default: etcd.")
     private String @Nullable [] etcd;
 
     @Override
@@ -72,7 +72,7 @@ final class Init extends Subcommand {
             found = etcd == null ? found : found.etcdFrom(etcd);
             var made = found.convert(Definition.parse(text));
             warnings = made.warnings();
-            warnings.forEach(warning -> terminal().err().println(terminal().shown(warning)));
+            terminal().warn(coded(ErrorCode.INVALID_DEFINITION, warnings));
             people().print(made.summary());
             text = resource("from-inventory.yaml") + Definition.toYaml(made.cluster());
         } else if (masters != null || workers != null || etcd != null) {

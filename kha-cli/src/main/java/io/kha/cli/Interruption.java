@@ -21,7 +21,7 @@ final class Interruption {
     }
 
     static <T> T cancelsDrill(PrintStream err, Function<Cancellation, T> work) {
-        return cancels(err, "kha first starts again what the drill has stopped.", Cancellation.create(), work);
+        return cancels(err, "kha first restarts the components that the drill stopped.", Cancellation.create(), work);
     }
 
     static <T> T cancels(PrintStream err, Cancellation cancellation, Function<Cancellation, T> work) {

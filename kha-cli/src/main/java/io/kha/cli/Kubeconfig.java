@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "kubeconfig",
-        description = "Writes a kubeconfig to a file, or adds it to the one that is there.",
+        description = "Writes a kubeconfig file, or merges the cluster into an existing one.",
         footer = {
             "%nExamples:",
             "  kha kubeconfig ~/.kube/config",
@@ -37,13 +37,13 @@ final class Kubeconfig extends ClusterCommand {
                 names = "--for",
                 required = true,
                 paramLabel = "NAME",
-                description = "Make one for this person, and not for an administrator.")
+                description = "Issue the kubeconfig for this user. Default: the cluster administrator.")
         private String name = "";
 
-        @Option(names = "--group", paramLabel = "NAME", description = "A group of the person.")
+        @Option(names = "--group", paramLabel = "NAME", description = "With --for, a Kubernetes group of the user.")
         private List<String> groups = new ArrayList<>();
 
-        @Option(names = "--hours", paramLabel = "N", description = "How long it is valid. Default: 24.")
+        @Option(names = "--hours", paramLabel = "N", description = "With --for, the hours until the certificate expires. Default: 24.")
         private int hours = 24;
     }
 
@@ -65,11 +65,11 @@ final class Kubeconfig extends ClusterCommand {
                 : kha.access(
                         cluster, person.name, Duration.ofHours(person.hours), person.groups.toArray(String[]::new));
         if (!real && cluster.pki().clusterCa().isPresent()) {
-            terminal()
-                    .err()
-                    .println(terminal()
-                            .shown("warning: the definition's own authority has signed this kubeconfig,"
-                                    + " so it works on the real cluster too. Its key is not secret: delete it"));
+            var warning = Problem.warning(
+                    target.toString(),
+                    "this kubeconfig works on the real cluster too. The CA in the definition signed it, and simulated keys are not secret",
+                    "delete the kubeconfig");
+            terminal().warn(coded(ErrorCode.CERTIFICATE_PROBLEM, List.of(warning)));
         }
         if (BackupKey.isStream(target)) {
             var text = access.kubeconfig().revealText();
@@ -78,7 +78,7 @@ final class Kubeconfig extends ClusterCommand {
         }
         var warnings = new ArrayList<Problem>();
         var context = access.writeTo(target, warnings::add);
-        warnings.forEach(warning -> people().println(terminal().shown(warning).stripTrailing()));
+        terminal().warn(coded(ErrorCode.CERTIFICATE_PROBLEM, warnings));
         verbatim(
                 "Wrote " + target
                         + (real

@@ -19,10 +19,10 @@ import picocli.CommandLine.Option;
 final class Log {
     @Option(
             names = {"-v", "--verbose"},
-            description = "Log each step and command, with its host and time, to standard error.")
+            description = "Log each step and command, with its host and time, to standard error. Results then show the ids of steps and checks.")
     boolean verbose;
 
-    @Option(names = "--log", paramLabel = "FILE", description = "Append that log to a file. Secrets are masked.")
+    @Option(names = "--log", paramLabel = "FILE", description = "Append the verbose log to a file. Secrets are masked.")
     private @Nullable Path file;
 
     private final List<PrintStream> streams = new ArrayList<>();
@@ -61,7 +61,7 @@ final class Log {
 
     private static PrintStream open(Path file) throws IOException {
         if (BackupKey.isStream(file)) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "--log takes a file; --verbose prints the log");
+            throw new KhaException(ErrorCode.INVALID_CALL, "--log needs a file name. To print the log, use --verbose");
         }
         ClusterCommand.requireReplaceable(file, "#khalog:");
         return new PrintStream(

@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Inventory;
 import io.kha.Secret;
 import io.kha.Wording;
@@ -19,35 +20,35 @@ final class Login {
     @Option(
             names = {"-u", "--user"},
             paramLabel = "NAME",
-            description = "The user on the hosts. Default: root. Any other needs sudo.")
+            description = "The SSH user. Users other than root need sudo. Default: root.")
     private @Nullable String user;
 
     @Option(
             names = {"-i", "--key"},
             paramLabel = "FILE",
             description =
-                    "A private key. Default: those of your agent, then id_ed25519, id_ecdsa and id_rsa in ~/.ssh.")
+                    "An SSH private key. Default: the keys of your ssh-agent, then id_ed25519, id_ecdsa and id_rsa in ~/.ssh.")
     private List<Path> keys = new ArrayList<>();
 
     @Option(
             names = {"-F", "--ssh-config"},
             paramLabel = "FILE",
-            description = "A file such as ~/.ssh/config to follow.")
+            description = "An OpenSSH client configuration, such as ~/.ssh/config.")
     private @Nullable Path config;
 
     @Option(
             names = "--inventory",
             paramLabel = "FILE",
-            description = "Take the hosts' logins from this inventory of Ansible.")
+            description = "Read SSH users, keys and jump hosts from this Ansible inventory.")
     private @Nullable Path inventory;
 
-    @Option(names = "--known-hosts", paramLabel = "FILE", description = "The hosts' keys. Default: OpenSSH's files.")
+    @Option(names = "--known-hosts", paramLabel = "FILE", description = "A known_hosts file. Default: OpenSSH's files.")
     private List<Path> knownHosts = new ArrayList<>();
 
-    @Option(names = "--pin", paramLabel = "ADDRESS=SHA256:..", description = "Accept only this key of this host.")
+    @Option(names = "--pin", paramLabel = "ADDRESS=SHA256:..", description = "Accept only the host key with this fingerprint at this address.")
     private Map<String, String> pins = new LinkedHashMap<>();
 
-    @Option(names = "--no-handover", description = "Send all programs and images from here, not from host to host.")
+    @Option(names = "--no-handover", description = "Upload all binaries and images from this machine, instead of copying them between hosts.")
     private boolean noHandover;
 
     Ssh ssh(Map<String, String> environment) {
@@ -81,8 +82,7 @@ final class Login {
 
     /** Reads the files of the logins and prints their warnings. No host is contacted. */
     void check(Cluster cluster, Terminal terminal) {
-        ssh(terminal.environment()).check(cluster).forEach(warning -> terminal.err()
-                .println(terminal.shown("warning: " + warning)));
+        terminal.warn(Subcommand.coded(ErrorCode.INVALID_DEFINITION, ssh(terminal.environment()).check(cluster)));
     }
 
     private static Optional<String> value(Map<String, String> environment, String name) {

@@ -3,6 +3,7 @@ package io.kha.cli;
 import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Messages;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,13 +31,13 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         abbreviateSynopsis = true,
-        description = "Builds and keeps highly available Kubernetes clusters on Linux hosts, over SSH.",
+        description = "Builds and operates highly available Kubernetes clusters on Linux hosts, over SSH.",
         footer = {
             "%nExamples:",
             "  kha init                   write a definition to cluster.yaml",
-            "  kha apply --simulated      build it on hosts in memory",
+            "  kha apply --simulated      build it on simulated hosts",
             "  kha apply --user ubuntu    build it on your hosts",
-            "  kha plan --help            the options of a command",
+            "  kha plan --help            show the options of a command",
             "%nExit codes: 0 done, 1 an error, 2 a plan has changes or a check has findings."
         })
 public final class Main {
@@ -47,7 +48,7 @@ public final class Main {
     @Option(
             names = "--json",
             scope = CommandLine.ScopeType.INHERIT,
-            description = "Print the result or the error as JSON, and all else to standard error.")
+            description = "Print the result or the error as JSON. All other output goes to standard error.")
     boolean json; // Output finds it among the arguments
 
     private Main() {}
@@ -121,7 +122,7 @@ public final class Main {
         completion
                 .getCommandSpec()
                 .usageMessage()
-                .description("Prints the script that completes commands in bash and zsh.")
+                .description("Prints the shell completion script for bash and zsh.")
                 .footer("%nExample:", "  source <(kha completion)");
         line.getCommandSpec().version("kha " + Kha.version());
         line.getSubcommands().values().forEach(command -> command.getCommandSpec()
@@ -159,7 +160,7 @@ public final class Main {
         } else if (Guesses.answer(args[0]).isPresent()) {
             command.getErr().println(terminal.shown(Guesses.answer(args[0]).orElseThrow()));
         } else {
-            command.getErr().println(e.getMessage());
+            command.getErr().println("error[" + ErrorCode.INVALID_CALL + "]: " + e.getMessage());
             CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr());
             command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
         }
@@ -171,7 +172,7 @@ public final class Main {
         if (known == null) {
             e.printStackTrace(terminal.err()); // a defect of kha
         } else {
-            terminal.err().println(terminal.shown(String.valueOf(known.getMessage())));
+            terminal.err().println(terminal.shown(Messages.of(known)));
         }
         output.fail(known == null ? new KhaException(ErrorCode.UNKNOWN, e.toString()) : known);
         return FAILED;
@@ -183,16 +184,16 @@ public final class Main {
             return new KhaException(
                     ErrorCode.LOCAL_IO, said + " exists, and kha does not overwrite it: name another file");
         } else if (e instanceof NoSuchFileException) {
-            return new KhaException(ErrorCode.LOCAL_IO, "no such file or folder: " + said);
+            return new KhaException(ErrorCode.LOCAL_IO, "no such file or directory: " + said);
         } else if (e instanceof AccessDeniedException) {
-            return new KhaException(ErrorCode.LOCAL_IO, "this user may not use " + said);
+            return new KhaException(ErrorCode.LOCAL_IO, "permission denied: " + said);
         } else if (e instanceof IOException) {
             return new KhaException(ErrorCode.LOCAL_IO, said);
         } else if (e instanceof IllegalArgumentException || e instanceof NoSuchElementException) {
             return new KhaException(ErrorCode.INVALID_CALL, said);
         } else if (e instanceof OutOfMemoryError) {
             long heap = Runtime.getRuntime().maxMemory() >> 20;
-            var more = "run the command again with more, as by KHA_JAVA_OPTS=-Xmx" + (heap / 512 + 1) + "g";
+            var more = "run the command again with a larger heap, for example KHA_JAVA_OPTS=-Xmx" + (heap / 512 + 1) + "g";
             return new KhaException(
                     ErrorCode.UNKNOWN,
                     "kha has run out of memory (" + said + ") with a heap of " + heap + " MiB: " + more);

@@ -13,13 +13,13 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "metrics",
-        description = "Prints the status, findings and drift for Prometheus.",
+        description = "Prints the status, findings and drift as Prometheus metrics.",
         footer = {"%nExample:", "  kha metrics --out /var/lib/prometheus/node-exporter/kha-prod.prom"})
 final class MetricsCommand extends ClusterCommand {
-    @Option(names = "--out", paramLabel = "FILE", description = "Write them into this file, in one move.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Write the metrics to this file, replacing it atomically.")
     private @Nullable Path out;
 
-    @Option(names = "--no-plan", description = "Leave out the drift, whose plan may have to download programs.")
+    @Option(names = "--no-plan", description = "Skip the drift metrics. They need a plan, which may download binaries.")
     private boolean noPlan;
 
     @Override

@@ -1,11 +1,14 @@
 package io.kha.cli;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Kha;
+import io.kha.KhaException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,19 +16,19 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "plan",
-        description = "Shows what an apply would change. Changes nothing.",
+        description = "Shows what an apply would change (a dry run).",
         footer = {"%nExamples:", "  kha plan --diff", "  kha plan --out plan.json"})
 final class PlanCommand extends ClusterCommand {
     @Mixin
     private Absent absent = new Absent();
 
-    @Option(names = "--diff", description = "Show every change, and not only the steps.")
+    @Option(names = "--diff", description = "Show every step and every change.")
     private boolean diff;
 
     @Option(
             names = {"-o", "--out"},
             paramLabel = "FILE",
-            description = "Save the plan, for kha apply FILE.")
+            description = "Save the plan to a file, for kha apply FILE. To print JSON, use --json.")
     private @Nullable Path out;
 
     @Override
@@ -36,6 +39,12 @@ final class PlanCommand extends ClusterCommand {
     @Override
     void checkOptions() throws IOException {
         if (out != null) {
+            if (out.toString().matches("json|yaml|wide|text")) {
+                throw new KhaException(
+                        ErrorCode.INVALID_CALL,
+                        "-o names a file for the saved plan, not an output format. To print JSON, run `kha plan --json`."
+                                + " To save the plan under this name, run `kha plan --out ./" + out + "`");
+            }
             requireReplaceable(out, "{\"format\":");
         }
     }
@@ -54,7 +63,14 @@ final class PlanCommand extends ClusterCommand {
             Files.writeString(out, plan.toJson());
         }
         if (!plan.errors().isEmpty()) {
+            explainRefusal(plan);
             return Main.FAILED;
+        }
+        if (!plan.isEmpty()) {
+            var arguments = out != null
+                    ? Stream.of(out.toString())
+                    : Stream.of(absent.names()).flatMap(host -> Stream.of("--absent", host));
+            next("make these changes", Stream.concat(Stream.of("apply"), arguments).toArray(String[]::new));
         }
         return plan.isUpToDate() && stages.size() == 1 ? Main.DONE : Main.DIFFERS;
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "rehearse",
-        description = "Tries a backup in a scratch etcd and apiserver. The cluster is not changed.",
+        description = "Test-restores a backup into a temporary etcd and API server. The cluster is not changed.",
         footer = {"%nExample:", "  kha rehearse prod.backup --encryption-key backup.key"})
 final class Rehearse extends ClusterCommand {
     @Parameters(
@@ -35,7 +35,7 @@ final class Rehearse extends ClusterCommand {
         if ((backup == null) == (snapshot == null)) {
             throw new KhaException(
                     ErrorCode.INVALID_CALL,
-                    "name one thing to rehearse: a backup's file, - for standard input, or --snapshot");
+                    "name one thing to rehearse: a backup file, - for standard input, or --snapshot");
         }
     }
 

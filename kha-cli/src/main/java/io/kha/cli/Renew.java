@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "renew",
-        description = "Renews the certificates that are due, and changes nothing else.",
+        description = "Renews expired and soon-to-expire certificates, and changes nothing else.",
         footer = {"%nExample:", "  kha renew --yes"})
 final class Renew extends ChangingCommand {
     @Mixin

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "reset",
-        description = "Resets some hosts, which the next apply joins anew, or destroys the cluster.",
+        description = "Wipes hosts so that the next apply rejoins them, or destroys the cluster.",
         footer = {"%nExamples:", "  kha reset worker-2", "  kha reset --cluster"})
 final class Reset extends ChangingCommand {
     @Mixin
@@ -28,11 +28,16 @@ final class Reset extends ChangingCommand {
     private boolean all;
 
     @Override
+    void suggestNext(Plan applied) {
+        next(all ? "if you want a new cluster on these hosts" : "join the hosts to the cluster again", "apply");
+    }
+
+    @Override
     Plan plan(Kha kha, Cluster cluster) {
         if (all != hosts.isEmpty() || (!all && absent.names().length > 0)) {
             throw new KhaException(
                     ErrorCode.INVALID_CALL,
-                    "name either hosts, or --cluster for all of them; only --cluster takes --absent");
+                    "name either the hosts to reset, or --cluster to reset all hosts; --absent works only with --cluster");
         }
         return all ? kha.resetCluster(cluster, absent.names()) : kha.resetHosts(cluster, hosts.toArray(String[]::new));
     }

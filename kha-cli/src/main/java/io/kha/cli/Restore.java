@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "restore",
-        description = "Takes the cluster back to a backup or a snapshot.",
+        description = "Restores the cluster from a backup or an etcd snapshot.",
         footer = {"%nExamples:", "  kha restore prod.backup --encryption-key backup.key", "  kha restore --undo"})
 final class Restore extends ChangingCommand {
     @Mixin
@@ -35,7 +35,7 @@ final class Restore extends ChangingCommand {
     @Option(names = "--snapshot", paramLabel = "HOST:NAME", description = "A snapshot that kha snapshots lists.")
     private @Nullable String snapshot;
 
-    @Option(names = "--undo", description = "Go back to the data from before the last restore.")
+    @Option(names = "--undo", description = "Revert to the etcd data from before the last restore.")
     private boolean undo;
 
     @Override
@@ -50,7 +50,7 @@ final class Restore extends ChangingCommand {
                         .count()
                 != 1) {
             throw new KhaException(
-                    ErrorCode.INVALID_CALL, "name one thing to restore: a backup's file, --snapshot or --undo");
+                    ErrorCode.INVALID_CALL, "name one thing to restore: a backup file, --snapshot or --undo");
         }
         if (backup != null) {
             return kha.restore(cluster, key.from(backup, terminal()), absent.names());

@@ -6,12 +6,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "schema",
-        description = "Prints the JSON Schema by which editors complete and check a definition.",
+        description = "Prints the JSON Schema of a definition, for completion and validation in editors.",
         footer = {"%nExample:", "  kha schema >cluster.schema.json"})
 final class SchemaCommand implements Runnable {
     @Option(
             names = "--partial",
-            description = "For files that are laid over each other, and so may lack or remove keys.")
+            description = "Print the schema for base and overlay files, which may omit or remove keys.")
     private boolean partial;
 
     private final Terminal terminal;

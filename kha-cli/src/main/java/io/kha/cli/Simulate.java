@@ -19,10 +19,10 @@ import picocli.CommandLine.Option;
         description = "Switches simulated hosts off or on. Never touches real ones.",
         footer = {"%nExamples:", "  kha simulate --off 10.0.0.11", "  kha simulate --on 10.0.0.11"})
 final class Simulate extends Subcommand {
-    @Option(names = "--off", paramLabel = "HOST", split = ",", description = "These hosts lose power.")
+    @Option(names = "--off", paramLabel = "HOST", split = ",", description = "Power off these hosts.")
     private List<String> off = new ArrayList<>();
 
-    @Option(names = "--on", paramLabel = "HOST", split = ",", description = "These hosts boot.")
+    @Option(names = "--on", paramLabel = "HOST", split = ",", description = "Boot these hosts.")
     private List<String> on = new ArrayList<>();
 
     @Mixin
@@ -40,14 +40,14 @@ final class Simulate extends Subcommand {
                 .orElseThrow(
                         () -> new KhaException(
                                 ErrorCode.INVALID_CALL,
-                                "this command is only for simulated hosts: name their folder with --simulated-in or KHA_SIMULATED"));
+                                "this command is only for simulated hosts: name their directory with --simulated-in or KHA_SIMULATED"));
         if (off.isEmpty() && on.isEmpty()) {
             throw new KhaException(ErrorCode.INVALID_CALL, "no host is named: give --off HOST or --on HOST");
         }
         if (!Files.isDirectory(folder)) {
             throw new KhaException(
                     ErrorCode.NOT_FOUND,
-                    "there are no simulated hosts in " + folder + ": check the folder's name, or run kha apply first");
+                    "there are no simulated hosts in " + folder + ": check the directory's name, or run kha apply first");
         }
         var cluster = definition();
         try (var fleet = SimulatedFleet.keptIn(folder, cluster)) {

@@ -9,8 +9,8 @@ import picocli.CommandLine.Option;
 final class SimulatedIn {
     @Option(
             names = "--simulated-in",
-            paramLabel = "FOLDER",
-            description = "Use simulated hosts that this folder keeps between commands. Default: $KHA_SIMULATED.")
+            paramLabel = "DIR",
+            description = "Use simulated hosts that are saved in this directory between commands. Default: $KHA_SIMULATED.")
     private @Nullable Path given;
 
     boolean isGiven() {

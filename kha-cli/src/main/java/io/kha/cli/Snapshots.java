@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "snapshots",
-        description = "Lists the snapshots of etcd that the hosts have, the newest first.",
+        description = "Lists the etcd snapshots on the hosts, newest first.",
         footer = {"%nExample:", "  kha snapshots"})
 final class Snapshots extends ClusterCommand {
     /** Members may have snapshots of the same name. */
@@ -25,7 +25,7 @@ final class Snapshots extends ClusterCommand {
                 .findFirst()
                 .orElseThrow(() -> new KhaException(
                         ErrorCode.NOT_FOUND,
-                        "no host that answers has the snapshot " + snapshot + ": kha snapshots lists them"));
+                        "no reachable host has the snapshot " + snapshot + ". To list the snapshots, run `kha snapshots`"));
     }
 
     @Override
@@ -38,7 +38,7 @@ final class Snapshots extends ClusterCommand {
         var all = kha.snapshots(cluster);
         result(
                 all.isEmpty()
-                        ? "The hosts that answer have no snapshot."
+                        ? "The reachable hosts have no snapshot."
                         : all.stream()
                                 .map(each -> each.taken() + "  " + name(each))
                                 .collect(Collectors.joining("\n")),

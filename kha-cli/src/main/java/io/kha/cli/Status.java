@@ -22,6 +22,12 @@ final class Status extends ClusterCommand {
     int run(Kha kha, Cluster cluster) {
         var status = kha.status(cluster);
         result(status, status);
+        switch (status.health().state()) {
+            case DOWN -> next("find out why the API is down, and what to do", "verify");
+            case UNKNOWN, DEGRADED -> next("find the cause, and what to do", "verify");
+            case DIFFERS -> next("see what differs from the definition", "plan");
+            case HEALTHY -> {}
+        }
         return Main.DONE;
     }
 }

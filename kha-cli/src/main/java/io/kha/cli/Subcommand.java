@@ -24,7 +24,7 @@ abstract class Subcommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "The cluster's definition; a further file is laid over it. Default: cluster.yaml.")
+            description = "The cluster definition. Each further file is an overlay on the earlier ones. Default: cluster.yaml.")
     private Path[] files = {Path.of("cluster.yaml")};
 
     private @Nullable Terminal terminal;
@@ -62,8 +62,9 @@ abstract class Subcommand implements Callable<Integer> {
             if (Files.notExists(file)) {
                 throw new KhaException(
                         ErrorCode.LOCAL_IO,
-                        "no such file: " + file + ". kha init writes a definition, and --file names one that you have."
-                                + " If it is lost, kha adopt MASTER gets it back, and kha history MASTER lists the last applies.");
+                        "no such file: " + file + ". To create a definition, run `kha init`. To use another file, add --file."
+                                + " To recover a lost definition from the cluster, run `kha adopt MASTER`."
+                                + " To list the cluster's last applies, run `kha history MASTER`");
             }
         }
         return DefinitionFiles.of(files).wording(Wording.COMMAND);

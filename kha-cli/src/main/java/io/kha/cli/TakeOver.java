@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "take-over",
-        description = "Stops another run of kha that holds the cluster's hosts.",
+        description = "Breaks the lock of another kha run, which then fails at its next write.",
         footer = {"%nExample:", "  kha take-over"})
 final class TakeOver extends ClusterCommand {
     @Mixin
@@ -21,6 +21,7 @@ final class TakeOver extends ClusterCommand {
         approval.require(terminal(), cluster.name());
         kha.takeOver(cluster);
         result("No other run holds the hosts now.", Map.of("outcome", "taken-over"));
+        next("see what the other run left unfinished", "status");
         return Main.DONE;
     }
 }

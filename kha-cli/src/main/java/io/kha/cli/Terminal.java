@@ -1,12 +1,20 @@
 package io.kha.cli;
 
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.Event;
 import io.kha.KhaException;
+import io.kha.Messages;
+import io.kha.Problem;
 import io.kha.transport.Transport;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 
@@ -29,7 +37,31 @@ record Terminal(
         out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
         if (out.checkError()) {
             throw new KhaException(
-                    ErrorCode.LOCAL_IO, "standard output did not take all of the text: discard what has arrived");
+                    ErrorCode.LOCAL_IO, "writing to standard output failed: discard the incomplete output");
+        }
+    }
+
+    /** Prints problems to standard error. */
+    void warn(List<Diagnostic> problems) {
+        if (!problems.isEmpty()) {
+            err.println(shown(Messages.of(problems)));
+        }
+    }
+
+    /** Prints an event to standard error if it is a warning. */
+    void warn(Event event) {
+        if (event instanceof Event.Warned it) {
+            warn(List.of(Diagnostic.of(ErrorCode.UNKNOWN, Problem.warning(it.host(), it.what(), ""))));
+        }
+    }
+
+    /** Whether standard output and standard error are known to reach the same reader. */
+    boolean hasOneReader() {
+        try {
+            return out.equals(err)
+                    || (out.equals(System.out) && Files.isSameFile(Path.of("/dev/fd/1"), Path.of("/dev/fd/2")));
+        } catch (IOException e) {
+            return !window.equals(Window.NONE);
         }
     }
 

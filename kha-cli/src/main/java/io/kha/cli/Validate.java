@@ -27,13 +27,13 @@ import picocli.CommandLine.Option;
 final class Validate extends Subcommand {
     @Option(
             names = "--print",
-            description = "Print all files as one definition, without secrets, instead of the warnings.")
+            description = "Print the merged definition, without secrets, instead of the warnings.")
     private boolean print;
 
     @Option(
             names = "--untrusted",
-            paramLabel = "FOLDER",
-            description = "For a stranger's pull request: read no file outside this folder, and no variable or login.")
+            paramLabel = "DIR",
+            description = "For an untrusted pull request: read no files outside this directory, no environment variables and no SSH credentials.")
     private @Nullable Path untrusted;
 
     @Option(
@@ -57,22 +57,15 @@ final class Validate extends Subcommand {
             printFile(text, Map.of("definition", text));
         } else {
             var warnings = untrusted != null ? confined(untrusted) : trusted();
-            for (var it : warnings) {
-                terminal()
-                        .err()
-                        .println(terminal().shown("warning: " + (it.line().isPresent() ? it : it.problem())));
-            }
+            terminal().warn(warnings);
             result("The definition is valid.", Map.of("outcome", "valid", "problems", warnings));
         }
         return Main.DONE;
     }
 
-    /** Programs get the positions as data, and people in words. */
     private List<Diagnostic> trusted() {
         var ssh = login.ssh(terminal().environment());
-        return json()
-                ? files().diagnostics(ssh::check)
-                : coded(ErrorCode.INVALID_DEFINITION, files().validate(ssh::check));
+        return files().diagnostics(ssh::check);
     }
 
     /** Nothing is contacted, so any address may be named. Variables and URLs give warnings, as when they are missing. */

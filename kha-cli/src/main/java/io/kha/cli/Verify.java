@@ -7,13 +7,13 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "verify",
-        description = "Checks the cluster, and says how many failures it can take.",
+        description = "Checks the cluster's health, and how many failures it tolerates.",
         footer = {"%nExample:", "  kha verify --json"})
 final class Verify extends ClusterCommand {
     @Option(
             names = "--deep",
             description =
-                    "Also start a pod on each node, try the network, a Service, DNS, logs and exec, and delete the pods.")
+                    "Also test the pod network, a Service, DNS, logs and exec, with a temporary pod on each node.")
     private boolean deep;
 
     @Override

@@ -1,9 +1,7 @@
 package io.kha.cli;
 
+import io.kha.Messages;
 import java.io.Console;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -12,10 +10,8 @@ record Window(int columns) {
     /** For files and pipes, whose readers search for whole lines. */
     static final Window NONE = new Window(Integer.MAX_VALUE);
 
-    /** A word with the spaces before it. What is meant to be copied counts as one word. */
-    private static final Pattern WORD = Pattern.compile("( *)((?:`[^`]*`|--pin |[^ ])++)");
-
-    private static final String CONTINUED = "  ";
+    /** Longer lines are hard to read, however wide the terminal is. */
+    private static final int WIDEST = 100;
 
     /** The window of this process. */
     static Window open() {
@@ -34,23 +30,6 @@ record Window(int columns) {
     }
 
     String fit(String text) {
-        return Stream.of(text.split("\n", -1))
-                .map(line -> line.length() <= columns ? line : broken(line))
-                .collect(Collectors.joining("\n"));
-    }
-
-    private String broken(String line) {
-        var indent = " ".repeat(line.length() - line.stripLeading().length()) + CONTINUED;
-        var all = new StringBuilder();
-        int start = 0;
-        for (var word = WORD.matcher(line); word.find(); ) {
-            if (!all.isEmpty() && all.length() - start + word.group().length() > columns) {
-                start = all.append('\n').length();
-                all.append(indent).append(word.group(2));
-            } else {
-                all.append(word.group());
-            }
-        }
-        return all.toString();
+        return equals(NONE) ? text : Messages.wrap(text, Math.min(columns, WIDEST));
     }
 }

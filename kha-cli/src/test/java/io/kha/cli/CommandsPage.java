@@ -37,7 +37,7 @@ final class CommandsPage {
                 "[`" + name + "`](#kha-" + name + ")",
                 Markdown.escaped(joined(command.usageMessage().description()[0])))));
         page.append(Markdown.table(overview, "command", "what it does"))
-                .append("\n## Common options\n\nEach command below names those that it takes.\n")
+                .append("\n## Common options\n\nEach command below names those that it accepts.\n")
                 .append(table(uses.keySet().stream().filter(this::isCommon)));
         commands.forEach((name, command) -> page.append(section(name, command)));
         return page.toString();
@@ -93,7 +93,7 @@ final class CommandsPage {
         return Markdown.row(
                 "`" + typed + "`" + (argument.isMultiValue() ? " (repeatable)" : ""),
                 described.meaning(),
-                argument.required() ? "*required*" : described.byDefault());
+                argument.required() && argument.group() == null ? "*required*" : described.byDefault());
     }
 
     private static String joined(String... lines) {

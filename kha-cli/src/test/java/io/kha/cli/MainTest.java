@@ -163,7 +163,7 @@ class MainTest {
         kha(0, "plan -f ./all.yaml");
         int findings = kha(0, "verify --json" + both).json().path("findings").size();
         Files.delete(secret);
-        kha(0, "validate" + both).says("shop.yaml, line 4", "not available");
+        kha(0, "validate" + both).says("shop.yaml:4:", "not available");
         for (var command :
                 List.of("status", "history", "snapshots", "check", "metrics --no-plan", "kubeconfig ./config")) {
             kha(0, command + both);
@@ -387,7 +387,7 @@ class MainTest {
         assertEquals(
                 "refused", kha(1, "apply --yes --json").json().path("outcome").asText());
         kha(0, "diagnose ./ticket.zip").says("ip-10-0-0-22");
-        kha(1, "reset --cluster --absent ip-10-0-0-22 --confirm test").says("the definition is that of prod");
+        kha(1, "reset --cluster --absent ip-10-0-0-22 --confirm test").says("the definition is for the cluster prod");
         kha(0, "reset --cluster --absent ip-10-0-0-22 --confirm prod");
         assertFalse(
                 fleet.host("ip-10-0-0-11").file("/etc/kubernetes/admin.conf").exists());
@@ -428,7 +428,7 @@ class MainTest {
         Files.writeString(folder.resolve("other.yaml"), "name: other");
         kha(1, "plan --out ./other.yaml").says("does not overwrite");
         kha(1, "drill --yes --html ./other.yaml").says("does not overwrite");
-        kha(1, "drill --yes --html ./nowhere/drill.html").says("no such file or folder");
+        kha(1, "drill --yes --html ./nowhere/drill.html").says("no such file or directory");
         kha(1, "apply ./other.yaml").says("kha apply --file");
         Files.writeString(folder.resolve("empty"), "");
         kha(1, "apply ./empty").says("with kha plan --out");
@@ -437,7 +437,7 @@ class MainTest {
         kha(1, "restore").says("name one thing");
         kha(1, "rotate both").says("trust-both, issue-new, distrust-old");
         Files.writeString(folder.resolve("cluster.yaml"), "name: prod\nmaster: [10.0.0.1]\n");
-        kha(1, "plan").says("line 2", "write masters");
+        kha(1, "plan").says("cluster.yaml:2:1", "write masters");
         assertEquals(List.of(), fleet.log());
     }
 
@@ -519,7 +519,7 @@ class MainTest {
             var refused = kha(1, "plan --cache ./cache").says("the proxy rejects the credentials");
             assertFalse(refused.toString().contains("forgotten"));
             Files.writeString(folder.resolve("password"), "p@ss: w%rd\n");
-            kha(1, "plan --cache ./password").says("cannot store", "name another one with --cache");
+            kha(1, "plan --cache ./password").says("cannot store", "name another directory with --cache");
             var planned = kha(2, "plan --cache ./cache --json");
             assertTrue(
                     planned.err.contains("downloaded runc.amd64")
@@ -529,7 +529,7 @@ class MainTest {
         } finally {
             proxy.stop(0);
         }
-        assertEquals("", kha(2, "plan --cache ./cache").err);
+        assertEquals("", kha(2, "plan --cache ./cache --json").err);
     }
 
     @Tag("slow")
@@ -572,7 +572,7 @@ class MainTest {
         var whole = kha(1, "plan").err;
         window = new Window(40);
         var broken = kha(1, "plan").err;
-        assertEquals(whole, broken.replace("\n  ", " "));
+        assertEquals(whole.replaceAll("\\s+", " "), broken.replaceAll("\\s+", " "));
         broken.lines()
                 .forEach(line -> assertTrue(line.length() <= 40 || !line.strip().contains(" "), broken));
         kha(0, "init");
@@ -620,7 +620,7 @@ class MainTest {
         kha(2, "plan --diff").says(text);
         fleet.failAt(
                 point -> point.op() instanceof Op.Install, Fault.exit(100, text + " is not considered secure since"));
-        kha(1, "apply --yes").says(text, "`programs: {archive: FILE}`");
+        kha(1, "apply --yes").says(text, "  programs: {archive: FILE}\n");
     }
 
     @Test
@@ -650,14 +650,14 @@ class MainTest {
         var validate = "validate --untrusted ./pr -f ./pr/cluster.yaml";
         Files.writeString(file, ONE_MASTER + "extends: ../dummy");
         kha(1, "validate -f ./pr/cluster.yaml").says("DUMMY");
-        kha(1, validate).says("not-allowed: extends");
+        kha(1, validate).says("error[not-allowed]", ": extends\n");
         Files.writeString(file, ONE_MASTER + """
                 ssh: {user: ops, config: ../dummy}
                 downloads: {mirror: "https://files.example.org"}
                 system: {files: {/etc/a: {secret: {env: PATH}}}}
                 """);
-        kha(1, validate).says("not-allowed: downloads.mirror");
-        kha(0, validate + " --allow downloads.mirror").says("ssh.config: the key is ignored", "is not available here");
+        kha(1, validate).says("error[not-allowed]", ": downloads.mirror\n");
+        kha(0, validate + " --allow downloads.mirror").says(": ssh.config\n", "the key is ignored", "is not available here");
         kha(1, validate + " --allow ssh.config").says("not among the keys");
         kha(1, validate + " --print").says("without --untrusted");
     }

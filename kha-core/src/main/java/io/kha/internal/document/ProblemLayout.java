@@ -3,6 +3,7 @@ package io.kha.internal.document;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -67,6 +68,9 @@ public final class ProblemLayout {
     }
 
     private static String place(Diagnostic it) {
+        if (it.where().contains("line " + it.line().orElse(0) + ",")) {
+            return it.where(); // a plan's problems have their positions in words too
+        }
         var position = it.line().isEmpty()
                 ? it.source().orElse("")
                 : it.source().map(file -> file + ":").orElse("line ") + it.line().getAsInt()
@@ -79,8 +83,11 @@ public final class ProblemLayout {
 
     /** The severity with the code, such as {@code error[etcd-quorum]}. */
     public static String label(Diagnostic it) {
-        return it.severity().name().toLowerCase(Locale.ROOT)
-                + (it.code().equals(ErrorCode.UNKNOWN) ? "" : "[" + it.code() + "]");
+        return label(it.severity(), it.code());
+    }
+
+    static String label(Problem.Severity severity, ErrorCode code) {
+        return severity.name().toLowerCase(Locale.ROOT) + (code.equals(ErrorCode.UNKNOWN) ? "" : "[" + code + "]");
     }
 
     /** One problem. An empty place or remedy is left out, and further lines of {@code what} stay as they are. */

@@ -31,7 +31,11 @@ public final class StatusText {
 
     /** The whole text. */
     public static String of(ClusterStatus status) {
-        var text = new StringBuilder(head(status)).append("\n\n").append(leaders(status.leaders()));
+        var text = new StringBuilder(head(status)).append('\n');
+        if (status.health().state() != Health.State.DOWN
+                || status.leaders().stream().anyMatch(it -> !it.hosts().isEmpty())) { // an outage should fit one screen
+            text.append('\n').append(leaders(status.leaders()));
+        }
         text.append('\n').append(hosts(status.hosts(), status.apiVersion()));
         Lists.grouped(status.otherNodes(), node -> node.leaving() ? "leaving" : "not in the definition")
                 .forEach((what, nodes) ->

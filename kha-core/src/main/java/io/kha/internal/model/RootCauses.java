@@ -47,6 +47,17 @@ public final class RootCauses {
 
     /** The lines below a report's first. */
     public List<String> lines(List<Finding> findings) {
+        var lines = groups(findings).stream().map(equal -> line(onAnyHost(equal.get(0)), equal));
+        return Lists.concat(summary(findings), lines.toList());
+    }
+
+    /** The findings that no other explains, the most urgent first. Those that differ only in their host form a group. */
+    public List<List<Symptom>> groups(List<Finding> findings) {
+        return List.copyOf(Lists.grouped(folded(findings), this::onAnyHost).values());
+    }
+
+    /** The root cause and the first thing to do, a line each; empty without an error. */
+    public List<String> summary(List<Finding> findings) {
         var shown = folded(findings);
         var lines = new ArrayList<String>();
         if (!addresses.isEmpty() && !shown.isEmpty() && isError(shown.get(0))) {
@@ -65,7 +76,6 @@ public final class RootCauses {
             boolean forOne = first.hosts().size() == 1 && hosts.size() > 1 && unnamed.size() == hosts.size() - 1;
             lines.add("next: " + next + (forOne ? " (likewise " + Lists.few(unnamed) + ")" : ""));
         }
-        Lists.grouped(shown, this::onAnyHost).forEach((common, equal) -> lines.add(line(common, equal)));
         return lines;
     }
 

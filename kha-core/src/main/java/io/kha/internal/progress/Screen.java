@@ -198,20 +198,20 @@ public final class Screen implements Consumer<Event> {
         }
         var row = row(event.host());
         if (event instanceof Event.Began b) {
-            row.operation = b.step() + ": " + b.operation();
+            row.operation = b.operation();
             row.since = elapsed();
         } else if (event instanceof Event.Sent s) {
-            row.operation = s.step() + ": sent " + s.bytes() / 1_000_000 + " of " + s.total() / 1_000_000 + " MB";
+            row.operation = "sent " + s.bytes() / 1_000_000 + " of " + s.total() / 1_000_000 + " MB";
         } else if (event instanceof Event.Proven p) {
             row.operation = "";
             row.done++;
             done = p.done();
             planned = p.planned();
-            var title = titles.getOrDefault(p.step(), "done");
-            draw(CUT + fitted(start(event) + Shown.visible(p.step()) + ": " + title) + CLEAR_RIGHT + WRAP + "\n");
+            var title = titles.getOrDefault(p.step(), Shown.visible(p.step()) + ": done");
+            draw(CUT + fitted(start(event) + title) + CLEAR_RIGHT + WRAP + "\n");
         } else if (event instanceof Event.Failed f) {
             row.operation = "";
-            draw(start(event) + BOLD + "FAILED" + NORMAL + " " + Shown.lines(f.step() + ": " + Lines.brief(f)) + "\n");
+            draw(start(event) + BOLD + "FAILED" + NORMAL + " " + Shown.lines(Lines.brief(f)) + "\n");
         } else if (!(event instanceof Event.Ended)) {
             draw(Lines.line(elapsed(), event) + "\n");
         }

@@ -64,22 +64,22 @@ public enum Remedy {
     BUNDLE_ARCHITECTURES(".architectures(..)", "`kha bundle --arch`"),
     BUNDLE_IMAGE(".image(..)", "--image"),
     BUNDLE_HELM(".helm(..)", "--helm"),
-    OTHER_CACHE("use another one", "name another one with --cache"),
+    OTHER_CACHE("use another cache directory", "name another directory with --cache"),
     SECRETS(", or provide them with Definition.read(file, name -> ...)", ""),
 
     // What an operator does in an incident
     REACH("make %s reachable", "make %s reachable"),
     ALLOW_EVICTION("let the PDB allow an eviction", "let the PDB allow an eviction"),
     MAKE_ROOM("remove what keeps the pods from running", "remove what keeps the pods from running"),
-    GIVE_KEYS("give the keys again", "give the keys again"),
-    AS_IN_BACKUP("define what the backup has", "define what the backup has"),
+    GIVE_KEYS("define the encryption keys again", "define the encryption keys again"),
+    AS_IN_BACKUP("change the definition to match the backup", "change the definition to match the backup"),
     ADD_MASTER("add a master", "add a master"),
     FORGET("delete %s from the definition", "delete %s from the definition"),
     END_REPAIR("remove %s from .outForRepair(..)", "remove %s from `outForRepair`"),
     SET_ENDPOINT("with the endpoint %s", "with the endpoint %s"),
     SET_VERSION(".kubernetes(\"%s\")", "`kubernetes: %s`"),
 
-    // Logins
+    // SSH authentication
     USER("to Ssh.as in the program", "as `ssh: {user: NAME}`"),
     PASSWORDS("to Ssh in the program", "in KHA_SSH_PASSWORD, KHA_SSH_PASSPHRASE or KHA_SUDO_PASSWORD"),
     SUDO("Ssh.as(user).sudo()", "--user NAME"),
@@ -111,8 +111,8 @@ public enum Remedy {
     SET_NODE_PROXY(".endpoint(Endpoint.nodeProxy())", "`endpoint: nodeProxy`"),
     NGINX_PACKAGED(".nginx(n -> n.packaged())", "`nginx: {mode: packaged}` in `endpoint`"),
     ETCD_IMAGE(".etcd(Etcd.external(e -> e.image(\"%s\")))", "`etcd: {image: \"%s\"}`"),
-    ETCD_PROGRAMS(".etcd(Etcd.external(e -> e.programs(folder)))", "`etcd: {programs: FOLDER}`"),
-    ETCD_DATA(".etcd(Etcd.external(e -> e.dataDir(..)))", "`etcd: {dataDir: FOLDER}`"),
+    ETCD_PROGRAMS(".etcd(Etcd.external(e -> e.programs(folder)))", "`etcd: {programs: DIR}`"),
+    ETCD_DATA(".etcd(Etcd.external(e -> e.dataDir(..)))", "`etcd: {dataDir: DIR}`"),
     SET_ETCD_MODE(".etcd(Etcd.external(e -> e.%s()))", "`etcd: {mode: %s}`"),
     ETCD_FLAG("Etcd.%s().extraArgs(Map.of(\"%s\", \"%s\"))", "`extraArgs: {%2$s: %3$s}` in `etcd`"),
     ETCD_PEER_PORT(".peerPort(..)", "`etcd.peerPort`"),
@@ -120,7 +120,7 @@ public enum Remedy {
     DEFINE_STACKED("define Etcd.stacked()", "write `etcd: {stacked: true}`"),
     EXISTING_ETCD("Etcd.existing(..)", "`etcd.existing`"),
     ETCD_CREDENTIALS("Etcd.existing(e -> e.credentials(authority, certificate, key))", "in `etcd.existing`"),
-    PROGRAMS_FOLDER(".programs(Programs.folder(..))", "`programs: {folder: FOLDER}`"),
+    PROGRAMS_FOLDER(".programs(Programs.folder(..))", "`programs: {folder: DIR}`"),
     PROGRAMS_APT(".programs(Programs.apt())", "no `programs` at all"),
     PROGRAMS_ARCHIVE("Programs.archive(..)", "`programs: {archive: FILE}`"),
     PROGRAMS_PRESENT("Programs.present()", "`programs: present`"),
@@ -131,7 +131,7 @@ public enum Remedy {
     IGNORE_PREFLIGHT(".kubeadm(k -> k.ignorePreflight(\"%s\"))", "`kubeadm: {ignorePreflight: [%s]}`"),
     KUBEADM_TIMEOUT(".kubeadm(k -> k.timeout(Duration.ofMinutes(15)))", "`kubeadm: {timeout: 15m}`"),
     EXTRA_VOLUMES(".kubeadm(k -> k.extraVolumes(..))", "`kubeadm.extraVolumes`"),
-    SIGNED_IN(".binaries(Binaries.units().signedIn(folder))", "`binaries: {signedIn: FOLDER}`"),
+    SIGNED_IN(".binaries(Binaries.units().signedIn(folder))", "`binaries: {signedIn: DIR}`"),
     CLUSTER_CA(".pki(p -> p.clusterCa(..))", "`pki.clusterCa`"),
 
     // Settings that only the checks of a definition name
@@ -147,8 +147,8 @@ public enum Remedy {
     ETCD_CONTAINER("Etcd.external(e -> e.container())", "etcd: {mode: container}"),
     ETCD_HOSTS(".etcd(Etcd.external(a, b, c))", "etcd: {members: [a, b, c]}"),
     ETCD_SETTINGS(
-            ".dataDir(..), .clientPort(..), .peerPort(..) and .members(..) set what can be changed",
-            "the keys dataDir, clientPort, peerPort and members of etcd set what can be changed"),
+            "the supported settings are .dataDir(..), .clientPort(..), .peerPort(..) and .members(..)",
+            "the supported settings are etcd.dataDir, etcd.clientPort, etcd.peerPort and etcd.members"),
     ETCD_UNIT("Etcd.external(e -> e.unit())", "etcd: {mode: unit}"),
     FLANNEL("Cni.flannel(..)", "network: {flannel: ...}"),
     HELM("Addons.helm(Path.of(\"linux-amd64/helm\"))", "addons: {helm: linux-amd64/helm}"),
@@ -169,7 +169,7 @@ public enum Remedy {
     NOT_STACKED("use Etcd.external()", "remove stacked"),
     OTHER_PROGRAMS(
             "Programs.folder(..), archive(..), present() or apt(a -> a.uri(..))",
-            "programs: present, or give a folder, an archive or the uri of another repository there"),
+            "programs: present, or set folder, archive or apt.uri under programs"),
     PACKAGE_VERSION(
             "set .kubernetes(\"%s\"), and the package version in Programs.apt(a -> a.version(..))",
             "write kubernetes: %s, and the package version as version beneath programs: apt:"),

@@ -1,0 +1,129 @@
+package io.kha.internal.document;
+
+import io.kha.Diagnostic;
+import io.kha.Health;
+import io.kha.KhaException;
+import io.kha.Outcome;
+import io.kha.Problem;
+import io.kha.Report;
+import io.kha.RunFailedException;
+import io.kha.internal.model.CheckIds;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.util.Diagnostics;
+import io.kha.transport.CommandAnswer;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Lays out exceptions, outcomes and reports with {@link ProblemLayout}, without the ids of steps and checks. */
+public final class ResultLayout {
+
+    /** How many rows of 100 columns a failure gives to a command's output, so that it fits a screen of 30 rows. */
+    private static final int OUTPUT_ROWS = 14;
+
+    private ResultLayout() {}
+
+    /** A message that lists its problems gets a block for each, and its introduction as the last line. */
+    public static String of(KhaException error) {
+        var message = String.valueOf(error.getMessage()).strip();
+        var whole = ProblemLayout.block(ProblemLayout.label(Problem.Severity.ERROR, error.code()), "", message, "");
+        if (error instanceof RunFailedException run) {
+            return run.outcome()
+                    .map(ResultLayout::of)
+                    .or(() -> run.report().map(ResultLayout::of))
+                    .orElse(whole);
+        }
+        var errors = Diagnostics.errors(error.diagnostics());
+        if (errors.stream().noneMatch(it -> message.endsWith(it.what() + ": " + it.remedy()))) {
+            return whole;
+        }
+        int list = message.contains(":\n  - ")
+                ? message.indexOf(":\n  - ")
+                : message.indexOf(": " + errors.get(0).problem());
+        return list < 0 ? whole : ProblemLayout.all(errors, List.of()) + message.substring(0, list);
+    }
+
+    public static String of(Outcome outcome) {
+        return outcome.match(Object::toString, ResultLayout::failed, ResultLayout::stopped);
+    }
+
+    private static String stopped(Outcome.Cancelled outcome) {
+        var counts = outcome.toString().split(": ", 2)[0];
+        var label = ProblemLayout.label(Problem.Severity.WARNING, Diagnostics.code(outcome.diagnostics()));
+        return outcome.reason()
+                .map(why -> counts + "\n" + ProblemLayout.block(label, "", why.what(), why.remedy()))
+                .orElse(counts);
+    }
+
+    /** The start of a long output comes before the block, where it may scroll away without taking the headline along. */
+    private static String failed(Outcome.Failed outcome) {
+        var it = outcome.failure();
+        var output = it.said().strip().lines().toList();
+        var what = new StringBuilder();
+        if (it.operation().isEmpty() && !output.isEmpty()) {
+            what.append(output.get(0)).append('\n');
+            output = output.subList(1, output.size());
+        } else {
+            what.append("an operation ")
+                    .append(it.exit() == CommandAnswer.NO_TIME ? "timed out or was killed" : "failed")
+                    .append(it.exit() < 0 ? "\n" : " (exit status " + it.exit() + ")\n")
+                    .append(it.operation().isEmpty() ? "" : "  operation: " + it.operation() + "\n");
+        }
+        int early = output.size();
+        for (int rows = 0; early > 0 && rows < OUTPUT_ROWS; ) {
+            rows += 1 + output.get(--early).length() / 96;
+        }
+        what.append(quoted(output.subList(early, output.size())));
+        var step = outcome.remaining().steps().stream()
+                .filter(planned -> planned.id().equals(it.step()))
+                .findFirst()
+                .map(planned -> ", in the step \"" + planned.title() + '"')
+                .orElse("");
+        var label = ProblemLayout.label(Problem.Severity.ERROR, outcome.code());
+        return (early == 0 ? "" : "Earlier output of the failure below:\n" + quoted(output.subList(0, early)) + "\n")
+                + ProblemLayout.block(label, it.host() + step, what.toString(), it.remedy())
+                + outcome.toString().substring(it.message().length()).strip();
+    }
+
+    private static String quoted(List<String> output) {
+        return output.stream().map(line -> ProblemLayout.OUTPUT + line + "\n").collect(Collectors.joining());
+    }
+
+    /** An outage or a risk comes first. Otherwise the verdict does, which scripts may read. */
+    public static String of(Report report) {
+        var verdict = report.toString().split("\n", 2)[0];
+        var text = new StringBuilder(report.health()
+                .filter(it -> !report.healthy() && it.state() != Health.State.HEALTHY)
+                .map(it -> it + "\n" + verdict.replace("; " + it, ""))
+                .orElse(verdict));
+        var causes = CheckIds.causes(report.checks());
+        var groups = causes.groups(report.findings());
+        if (!groups.isEmpty() && hasSummary(groups.get(0).get(0))) {
+            causes.summary(report.findings()).forEach(line -> text.append("\n  ")
+                    .append(line));
+        }
+        text.append('\n');
+        for (var group : groups) {
+            text.append('\n')
+                    .append(ProblemLayout.alike(
+                            group.stream().map(ResultLayout::brief).toList()));
+            int more = group.stream().mapToInt(it -> it.brief().consequences()).sum();
+            if (more > 0) {
+                text.append("  note: this also explains " + more + (more == 1 ? " other finding\n" : " other findings\n"));
+            }
+        }
+        return text + (groups.isEmpty() ? "  " : "\n") + CheckIds.leaders(report.checks());
+    }
+
+    /** Whether the summary would say more than the first block does. */
+    private static boolean hasSummary(Symptom first) {
+        return !first.brief().cause().equals(first.brief().detail())
+                || !first.brief().next().equals(first.finding().remedy());
+    }
+
+    private static Diagnostic brief(Symptom symptom) {
+        var it = symptom.finding();
+        var severity = Problem.Severity.valueOf(it.severity().name());
+        return Diagnostic.of(
+                symptom.code(), new Problem(severity, it.host(), symptom.brief().detail(), it.remedy()));
+    }
+}
