@@ -69,8 +69,7 @@ public record Rehearsal(
         var lines = new ArrayList<String>();
         lines.add("The rehearsal " + (passed() ? "passed" : "failed")
                 + host.map(name -> " on " + name).orElse("") + " after " + took.toSeconds() + " s.");
-        failures.forEach(failure -> lines.add("error: " + failure));
-        warnings.forEach(warning -> lines.add("warning: " + warning));
+        Messages.of(diagnostics()).lines().forEach(lines::add);
         age().ifPresent(age ->
                 lines.add("The backup is from " + taken.orElseThrow().truncatedTo(ChronoUnit.SECONDS) + ", "
                         + age.toHours() + " h " + age.toMinutesPart() + " min ago."));

@@ -68,7 +68,7 @@ final class Apply extends ChangingCommand {
 
     @Override
     void suggestNext(Plan applied) {
-        if (applied.identity().isEmpty()) {
+        if (applied.revision() == 0) {
             next("get a kubeconfig for kubectl", "kubeconfig", applied.cluster().name() + ".conf");
         } else {
             super.suggestNext(applied);

@@ -1,26 +1,31 @@
-# A cluster for kha. "kha plan" shows what it would take to get there, and
-# "kha apply" does it. Add --simulated to try either without any host.
+# The definition of a cluster. "kha plan" shows what would change on the hosts,
+# and "kha apply" makes the changes. Add --simulated to try either without hosts.
 name: prod
 kubernetes: 1.36.4
 
-# Hosts by address or DNS name, or as {name: m1, address: 10.0.0.11, port: 22}.
-# With three masters, the cluster outlives the loss of one.
+# Control plane nodes (masters) and workers: IP addresses, DNS names, or
+# {name: m1, address: 10.0.0.11, port: 22}. Three masters tolerate one failure.
+# You can add and remove hosts later, but a master cannot change its address.
 masters: [10.0.0.11, 10.0.0.12, 10.0.0.13]
 workers: [10.0.0.21, 10.0.0.22]
 # mastersRunPods: true
 
-# How nodes reach the API. A proxy on every node works in any network.
-# For one address that moves between the masters, write {vip: 10.0.0.10}.
+# How nodes reach the API server. nodeProxy runs a load balancer on every node
+# and works in any network, but your own kubeconfig then points to one master.
+# For a virtual IP that moves between the masters, write {vip: 10.0.0.10}.
+# Choose now: a running cluster cannot switch between nodeProxy and a VIP.
 endpoint: nodeProxy
 
-# The pods' addresses, which must not overlap with those of the hosts.
+# The CNI plugin and the pod CIDR, which must not overlap your other networks.
+# The pod CIDR, the service CIDR and the DNS domain cannot be changed later.
 network: {flannel: 10.244.0.0/16}
 
-# kubeadm runs etcd on the masters.
+# Stacked etcd runs as a static pod on each master. Switching to external etcd
+# later means rebuilding the cluster from a backup.
 etcd: {stacked: true}
 
-# This machine downloads Kubernetes and the other programs from their projects'
-# sites, and sends them to the hosts. To use a mirror or a proxy:
+# kha downloads the binaries to this machine from their projects' sites, and
+# uploads them to the hosts. To use a mirror or a proxy:
 # downloads:
 #   mirror: https://files.example.org
 #   proxy: http://proxy.example.org:3128

@@ -1,2 +1,4 @@
-# Hosts, pools and logins are those of your inventory. So are the version and the
-# networks, as far as kha init named their variables. All else is an example.
+# Hosts, pools and SSH settings come from your inventory. So do the version and
+# the networks, if kha init listed their variables. Other values are examples.
+# Check the endpoint, the CIDRs and the etcd layout before the first apply,
+# because most changes to them are refused once the cluster runs.

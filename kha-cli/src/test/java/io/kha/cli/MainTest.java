@@ -423,6 +423,7 @@ class MainTest {
         kha(1, "init").says("does not overwrite");
         kha(1, "aply").says("Did you mean", "apply");
         kha(1, "plan --difff").says("--diff", "kha plan --help");
+        kha(1, "plan -o json").says("kha plan --json", "--out ./json");
         kha(1, "plan --absent nobody").says("nobody");
         kha(1, "plan --out ./cluster.yaml").says("does not overwrite");
         Files.writeString(folder.resolve("other.yaml"), "name: other");
@@ -581,6 +582,38 @@ class MainTest {
                 "short\n\n  - to go on, run\n    `systemctl restart containerd`,\n    or give\n    --pin a=SHA256:b\n",
                 new Window(20)
                         .fit("short\n\n  - to go on, run `systemctl restart containerd`, or give --pin a=SHA256:b\n"));
+    }
+
+    @Test
+    void badNewsFitsOneScreen_withTheMainFactFirst() throws IOException {
+        window = new Window(100);
+        kha(0, "init");
+        fits(kha(2, "plan").says("kha apply --file ").out, "builds a new cluster");
+        fleet.failAt(point -> point.op() instanceof Op.Install, Fault.exit(100, "E: broken; try: again\n".repeat(60)));
+        var failed = kha(1, "apply --yes").says("  | E: broken; try: again\n").out;
+        fits(failed.substring(failed.indexOf("error[")), "exit status 100");
+        kha(0, "apply --yes").says("kha kubeconfig prod.conf");
+
+        fleet.crash(fleet.host("ip-10-0-0-11"));
+        var refused = kha(1, "plan");
+        fits(refused.out, "10.0.0.11");
+        fits(refused.err, "error[host-unreachable]");
+        var degraded = kha(2, "verify").says("`leaving`", "`outForRepair`").out;
+        fits(degraded, "DEGRADED");
+        assertFalse(degraded.contains("host/answers"), degraded);
+        kha(2, "verify -v").says("ERROR host/answers");
+
+        fleet.crash(fleet.host("ip-10-0-0-12"));
+        var status = kha(0, "status").says("kha verify");
+        fits(status.out + status.err, "API DOWN: etcd has no quorum");
+        fits(kha(2, "verify").out, "API DOWN: etcd has no quorum");
+        fits(kha(1, "plan").out, "quorum");
+    }
+
+    /** Leaves a row of 100 by 30 for the prompt. */
+    private static void fits(String screen, String mainFact) {
+        assertTrue(screen.lines().limit(2).anyMatch(line -> line.contains(mainFact)), screen);
+        assertTrue(screen.lines().mapToInt(line -> 1 + (line.length() - 1) / 100).sum() < 30, screen);
     }
 
     @Test

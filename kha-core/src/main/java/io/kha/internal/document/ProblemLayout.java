@@ -33,6 +33,9 @@ public final class ProblemLayout {
     private static final int NAMED = 10;
     private static final Pattern WORD = Pattern.compile("( *)((?:" + Clauses.QUOTED + "|--pin |[^ ])++)");
 
+    /** A heading of a plan, such as "Effects:". The prose below it is indented as far as snippets are. */
+    private static final Pattern SECTION = Pattern.compile("(?=.{9} \\S)[A-Z][a-z ]{1,7}: ");
+
     private ProblemLayout() {}
 
     /**
@@ -102,7 +105,7 @@ public final class ProblemLayout {
         if (lines.length > 1) {
             text.append(lines[1]).append('\n');
         }
-        return text.append(help(remedy)).toString();
+        return text.append(items("  help: ", remedy)).toString();
     }
 
     /** The headline, then the details. What follows a colon may be a program's output, and stays whole. */
@@ -126,12 +129,12 @@ public final class ProblemLayout {
     }
 
     /** The alternatives of a remedy, one below the other. */
-    static String help(String remedy) {
+    static String items(String prefix, String remedy) {
         return Clauses.of(remedy).stream()
                 .map(clause -> clause.replaceFirst("; $", "\n"))
                 .collect(Collectors.joining())
                 .lines()
-                .map(alternative -> item("  help: ", alternative.strip(), true))
+                .map(alternative -> item(prefix, alternative.strip(), true))
                 .collect(Collectors.joining());
     }
 
@@ -147,16 +150,19 @@ public final class ProblemLayout {
 
     /** Breaks long lines between words. Commands, YAML, quotations and the output of programs stay whole. */
     public static String wrapped(String text, int columns) {
-        return Stream.of(text.split("\n", -1))
-                .map(line -> line.length() <= columns || line.startsWith(SNIPPET) || line.startsWith(OUTPUT)
-                        ? line
-                        : broken(line, columns))
-                .collect(Collectors.joining("\n"));
+        var lines = new ArrayList<String>();
+        boolean section = false;
+        for (var line : text.split("\n", -1)) {
+            section = line.startsWith(SNIPPET) ? section : SECTION.matcher(line).lookingAt();
+            boolean whole = line.startsWith(OUTPUT) || (line.startsWith(SNIPPET) && !section);
+            int depth = Math.max(section ? SNIPPET.length() : 0, line.length() - line.stripLeading().length());
+            var indent = " ".repeat(depth + (line.startsWith("help: ", depth) ? 6 : 2));
+            lines.add(whole || line.length() <= columns ? line : broken(line, indent, columns));
+        }
+        return String.join("\n", lines);
     }
 
-    private static String broken(String line, int columns) {
-        int depth = line.length() - line.stripLeading().length();
-        var indent = " ".repeat(depth + (line.startsWith("help: ", depth) ? 6 : 2));
+    private static String broken(String line, String indent, int columns) {
         var all = new StringBuilder();
         int start = 0;
         for (var word = WORD.matcher(line); word.find(); ) {

@@ -97,11 +97,12 @@ public final class ResultLayout {
                 .orElse(verdict));
         var causes = CheckIds.causes(report.checks());
         var groups = causes.groups(report.findings());
-        if (!groups.isEmpty() && hasSummary(groups.get(0).get(0))) {
-            causes.summary(report.findings()).forEach(line -> text.append("\n  ")
-                    .append(line));
-        }
+        var summary = causes.summary(report.findings());
         text.append('\n');
+        if (!summary.isEmpty() && hasSummary(groups.get(0).get(0))) {
+            text.append("  " + summary.get(0) + "\n")
+                    .append(ProblemLayout.items("  next: ", summary.get(1).substring("next: ".length())));
+        }
         for (var group : groups) {
             text.append('\n')
                     .append(ProblemLayout.alike(

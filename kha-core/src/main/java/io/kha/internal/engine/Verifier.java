@@ -147,7 +147,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         return symptom.root(
                 Rank.SILENT,
                 facts.refuses(host) ? silence : "the host does not answer",
-                remedy + (canLeave ? lost : ""));
+                remedy + (canLeave ? "; during a long repair, list it in " + Remedy.OUT_FOR_REPAIR.in(cluster) + lost : ""));
     }
 
     private boolean hasJoined(String host) {

@@ -107,20 +107,20 @@ class ScreenTest {
         now = now.plusSeconds(61);
         screen.redraw();
         assertEquals("""
-                00:02  m2  a/step: the step is done
+                00:02  m2  the step is done
                 from another thread
 
                 01:03  1 of 3 steps done
-                       m1  01:02  a/step: wait for \\u001b[2J\\u009b a very l
+                       m1  01:02  wait for \\u001b[2J\\u009b a very long oper
                        m2  done
                        m3  waiting""", terminal.shown());
         tell(64, new Event.Failed("m1", "a/step", "no\nway\033c"));
         screen.end();
         screen.redraw();
         assertEquals("""
-                00:02  m2  a/step: the step is done
+                00:02  m2  the step is done
                 from another thread
-                01:04  m1  FAILED a/step: no
+                01:04  m1  FAILED no
                 way\\u001bc
                 """, terminal.shown());
         assertEquals(3, told.size());
@@ -128,11 +128,11 @@ class ScreenTest {
 
     @Test
     void inAKnownWindow_linesEndAfterAWord() {
-        var narrow = screen.within(33);
+        var narrow = screen.within(25);
         narrow.begin(plan("m1"));
         narrow.accept(new Event.Proven("m1", "a/step", 1, 1));
         narrow.end();
-        assertEquals("00:00  m1  a/step: the step ...\n", terminal.shown());
+        assertEquals("00:00  m1  the step ...\n", terminal.shown());
     }
 
     @Test
@@ -140,7 +140,7 @@ class ScreenTest {
         screen.begin(plan(IntStream.range(0, 200).mapToObj(i -> "n" + i).toArray(String[]::new)));
         IntStream.range(50, 97).forEach(i -> tell(i, new Event.Began("n" + (150 - i), "a/step", "run it")));
         var shown = terminal.shown().lines().toList();
-        assertEquals("       n100  00:46  a/step: run it", shown.get(2));
+        assertEquals("       n100  00:46  run it", shown.get(2));
         assertEquals("       and 37 more hosts", shown.get(shown.size() - 1));
         screen.end();
         assertEquals("", terminal.shown());

@@ -1,0 +1,60 @@
+package io.kha;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MessagesTest {
+
+    private static Diagnostic error(String where, String what, String remedy) {
+        return Diagnostic.of(ErrorCode.NODE_PROBLEM, Problem.error(where, what, remedy));
+    }
+
+    @Test
+    void aProblemOfSeveralHostsIsOneBlock() {
+        var what = "the kubelet does not start. It has failed twice; its log says: no disk; giving up. Bye";
+        var remedy = "run `sync; reboot`; or set runtime: containerd; or write a: {b: [c; d]} and apply";
+        assertEquals("""
+                error[node-problem]: the kubelet does not start
+                  --> w1, w2
+                  It has failed twice
+                  its log says: no disk; giving up. Bye
+                  help: run
+                          sync; reboot
+                  help: or set
+                          runtime: containerd
+                  help: or write a: {b: [c; d]} and apply
+                          a: {b: [c; d]}""", Messages.of(List.of(error("w1", what, remedy), error("w2", what, remedy))));
+    }
+
+    @Test
+    void quotationsAndCommandsAreNeitherSplitNorWrapped() {
+        var value = "\"one two: three; four. five six seven eight nine ten\"";
+        var command = "kubectl get pods --all-namespaces --output wide";
+        var text = Messages.of(List.of(error("", "the node's label " + value + " is wrong", "run `" + command + "`")));
+        var wrapped = Messages.wrap(text, 30);
+        assertTrue(wrapped.contains(value) && wrapped.endsWith("  " + command), wrapped);
+        assertEquals("  | a b c", Messages.wrap("  | a b c", 5));
+        assertEquals("Effects:  a\n          b\n            c", Messages.wrap("Effects:  a\n          b c", 12));
+    }
+
+    @Test
+    void unbalancedAndEmptyTextsLoseNothing() {
+        for (var text : List.of("", ": ", "a (b \"c `d 'e", "x: {", "x".repeat(100_000), "\"a\\".repeat(3000))) {
+            var shown = Messages.wrap(Messages.of(new KhaException(text)), 40);
+            assertEquals("error:" + text.replace(" ", ""), shown.replaceAll("\\s", ""));
+        }
+    }
+
+    @Test
+    void anInvalidDefinitionKeepsItsMessage() {
+        var error = assertThrows(InvalidClusterException.class, () -> Definition.parse("name: prod\nmaster: []"));
+        assertTrue(error.getMessage().contains("is not valid:\n  - "), error::getMessage);
+        var text = Messages.of(error);
+        assertTrue(text.startsWith("error[invalid-definition]: ") && text.contains("  --> line 2:1"), text);
+        assertTrue(text.endsWith("is not valid"), text);
+    }
+}
