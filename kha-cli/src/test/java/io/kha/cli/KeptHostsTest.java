@@ -174,14 +174,14 @@ class KeptHostsTest {
         define(text + "leaving: [10.0.0.11]");
         kha(0, "apply --confirm prod");
         kha(0, "simulate --on 10.0.0.11");
-        kha(0, "verify", "ip-10-0-0-11 is leaving, but is still a node or has come back: apply");
+        kha(0, "verify", "ip-10-0-0-11 is leaving, but is still a node or has come back\n", "help: apply");
         kha(0, "apply --confirm prod");
 
         define(text);
         kha(0, "simulate --off 10.0.0.12,10.0.0.14");
         var said = kha(1, "plan", "--survivor ip-10-0-0-13", "delete ip-10-0-0-14,ip-10-0-0-12 from the definition");
         assertFalse(said.contains("--absent"), said);
-        kha(2, "verify", "\n    if more than half of etcd's members can come back");
+        kha(2, "verify", "\n  help: if more than half of etcd's members can come back");
         kha(0, "backup ./backup --survivor 10.0.0.13");
         define(text.replace("10.0.0.12", "10.0.0.15").replace("10.0.0.14", "10.0.0.16"));
         assertFalse(kha(0, "restore ./backup --confirm prod").contains("the only apiserver"));

@@ -673,7 +673,7 @@ class MainTest {
     void aDefinitionsProblemsNameOptions() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER + "user: ubuntu\nworkers: [ubuntu@10.0.0.12]");
         kha(1, "plan")
-                .says("write the login here as ssh: {user: NAME, key: FILE}", "give the user as ssh: {user: NAME}");
+                .says("write the login here as ssh: {user: NAME, key: FILE}", "give the user as\n          ssh: {user: NAME}");
     }
 
     @Test
