@@ -30,6 +30,7 @@ public final class DrillReport implements JsonDocument {
     private final List<Term> terms;
     private final int writes;
     private final int lostWrites;
+    private final boolean simulated;
     private final Map<String, String> skipped;
     private final Optional<Health> health;
 
@@ -47,6 +48,7 @@ public final class DrillReport implements JsonDocument {
         this.lostWrites = builder.lostWrites;
         this.skipped = Collections.unmodifiableMap(new LinkedHashMap<>(builder.skipped));
         this.health = builder.health;
+        this.simulated = builder.simulated;
     }
 
     /** Returns a report with the values that the consumer sets, also for tests of programs that use one. */
@@ -83,6 +85,11 @@ public final class DrillReport implements JsonDocument {
     /** The parts that were not stopped, each with the reason. {@link #passed()} says nothing of them. */
     public Map<String, String> skipped() {
         return skipped;
+    }
+
+    /** Whether the drill ran on simulated hosts. Its result and times then say nothing about a real cluster. */
+    public boolean simulated() {
+        return simulated;
     }
 
     /** The cluster's state when the drill ended, and how many failures it could take. */
@@ -181,8 +188,15 @@ public final class DrillReport implements JsonDocument {
         private Optional<Health> health = Optional.empty();
         private int writes;
         private int lostWrites;
+        private boolean simulated;
 
         private Builder() {}
+
+        /** Sets whether the hosts were simulated. */
+        public Builder simulated(boolean value) {
+            simulated = value;
+            return this;
+        }
 
         /** Adds what happened with a part between two times. */
         public Builder act(String part, Instant began, Instant ended, Consumer<? super DrillAct.Builder> values) {

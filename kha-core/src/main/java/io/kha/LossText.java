@@ -39,7 +39,7 @@ final class LossText {
             case Loss.EMPTY_DIR -> "the emptyDir data of " + Plan.counted(count, "workload");
             case Loss.VOLUME -> Plan.counted(count, "local volume");
             case Loss.OBJECT_DATA -> "values in " + Plan.counted(count, "object");
-            case Loss.CHANGE_BY_HAND -> "changes by hand in " + Plan.counted(count, "place");
+            case Loss.CHANGE_BY_HAND -> "manual changes in " + Plan.counted(count, "place");
             case Loss.ADDON -> Plan.counted(count, "add-on");
             case Loss.NETWORK -> "the pod network";
             case Loss.OBJECT -> Plan.counted(count, "object");

@@ -8,13 +8,11 @@ import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.document.StepsText;
+import io.kha.internal.document.WorkText;
 import io.kha.internal.util.Diagnostics;
-import io.kha.step.Fleet;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,12 +20,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The changes that an apply will make. {@link Kha#plan} reads the hosts to create a plan, and changes none of them. Immutable. */
 public final class Plan implements JsonDocument {
-    private static final int SUMMARY_WIDTH = 80;
     private static final int SUMMARY_ADDRESSES = 10;
     private static final Set<String> OF_THE_DEFINITION = Set.of(Highlight.PURPOSE, Highlight.EDIT, Highlight.REVERT);
 
@@ -370,7 +366,7 @@ public final class Plan implements JsonDocument {
      * differ in a few lines, only the first is shown whole. Equal plans give equal text.
      */
     public String diff() {
-        var text = new StringBuilder(beginning())
+        var text = new StringBuilder(beginning(""))
                 .append(addresses(Integer.MAX_VALUE))
                 .append(HighlightsText.whole(highlights));
         if (!errors().isEmpty() && !isEmpty()) {
@@ -381,44 +377,20 @@ public final class Plan implements JsonDocument {
     }
 
     /**
-     * Returns the changes in a few lines: the {@link #highlights()} in at most nine, what is destroyed, the warnings, and one line for each part of the recipe. A plan with errors has its problems, and then the edits. The
-     * same characters are escaped as in {@link #diff()}.
+     * Returns the changes in a few lines and without step ids: the {@link #highlights()}, what the steps work on, what is destroyed, and the
+     * warnings, the most harmful first. A refused plan begins with its errors. The same characters are escaped as in {@link #diff()}.
      */
     public String summary() {
-        var text = new StringBuilder(beginning());
-        if (!errors().isEmpty()) {
-            return text.toString();
-        }
-        text.append(addresses(SUMMARY_ADDRESSES)).append(highlights.isEmpty() ? "" : "Steps:\n");
-        var parts = steps.stream()
-                .collect(Collectors.groupingBy(
-                        step -> step.id().substring(0, Math.max(step.id().indexOf('/'), 0)),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        var partWidth = width(parts.keySet().stream());
-        var placeWidth = width(parts.values().stream().map(Plan::places));
-        parts.forEach((part, its) -> {
-            var line = new StringBuilder("  " + padded(part, partWidth) + padded(places(its), placeWidth));
-            var left = line.length();
-            for (var name : names(its)) {
-                if (line.length() > left && line.length() + name.length() >= SUMMARY_WIDTH) {
-                    text.append(line.toString().stripTrailing()).append('\n');
-                    line = new StringBuilder(" ".repeat(left));
-                }
-                line.append(name).append(", ");
-            }
-            text.append(line, 0, line.length() - 2).append('\n');
-        });
-        return text.toString();
+        return beginning(WorkText.of(steps)) + (errors().isEmpty() ? addresses(SUMMARY_ADDRESSES) : "");
     }
 
-    /** Root causes and errors come first. Warnings come last, because long ones would hide the rest. */
-    private String beginning() {
+    /** Errors and root causes come first. Warnings follow the losses, because long ones would hide them. */
+    private String beginning(String work) {
         var brief = HighlightsText.brief(ProblemsText.highlights(this));
-        return this + "\n" + ProblemsText.causes(this)
+        return this + "\n" + ProblemsText.errors(this) + ProblemsText.causes(this)
                 + (errors().isEmpty()
-                        ? brief + LossText.listed(destroys()) + ProblemsText.others(this)
-                        : ProblemsText.others(this) + brief);
+                        ? brief + work + LossText.listed(destroys()) + ProblemsText.warnings(this)
+                        : ProblemsText.warnings(this) + brief);
     }
 
     /** Returns a line for each of the first DNS names. */
@@ -431,28 +403,6 @@ public final class Plan implements JsonDocument {
                 .collect(Collectors.joining("", "", rest));
     }
 
-    /** Returns the ids without the part of the recipe. */
-    private static Set<String> names(List<PlannedStep> steps) {
-        return steps.stream()
-                .map(step -> step.id().substring(step.id().indexOf('/') + 1))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-    }
-
-    private static int width(Stream<String> column) {
-        return column.mapToInt(String::length).max().orElse(0) + 2;
-    }
-
-    private static String padded(String text, int width) {
-        return text + " ".repeat(width - text.length());
-    }
-
-    private static String places(List<PlannedStep> steps) {
-        var hosts = steps.stream().map(PlannedStep::host).collect(Collectors.toSet());
-        var api = hosts.remove(Fleet.API.name());
-        var others = counted(hosts.size(), "host");
-        return api ? hosts.isEmpty() ? "the API" : others + " and the API" : others;
-    }
-
     static String counted(long count, String what) {
         return count + " " + what + (count == 1 ? "" : "s");
     }
@@ -461,14 +411,17 @@ public final class Plan implements JsonDocument {
     @Override
     public String toString() {
         var errors = Problem.merged(errors()).size();
-        var warnings = Problem.merged(problems).size() - errors - postponed().size();
+        var warnings = Problem.merged(problems).stream()
+                .filter(it -> it.severity() == Problem.Severity.WARNING)
+                .filter(it -> !postpones(it) && !ProblemsText.isEffect(it, this))
+                .count();
         var text = cluster.name() + ": ";
         if (errors > 0) {
             text += "cannot be applied: " + counted(errors, "problem");
         } else if (isEmpty()) {
             text += "no changes";
         } else {
-            text += counted(changes(), "change") + " on " + places(steps);
+            text += counted(changes(), "change") + " on " + WorkText.places(steps);
         }
         if (errors == 0 && !postponed().isEmpty()) {
             text += " now, other work is postponed";

@@ -1,61 +1,112 @@
 package io.kha;
 
+import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.model.RootCauses;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A plan's problems for people: root causes, then errors, then warnings. */
+/** A plan's problems for people, each shown once. */
 final class ProblemsText {
+
+    /** The most harmful first. Risky settings come last, because every plan of such a definition warns of them. */
+    private static final List<ErrorCode> BY_HARM = List.of(
+            ErrorCode.POSTPONED,
+            ErrorCode.ETCD_QUORUM,
+            ErrorCode.DRAIN_BLOCKED,
+            ErrorCode.UNSAFE_CHANGE,
+            ErrorCode.ETCD_PROBLEM,
+            ErrorCode.CONTROL_PLANE_PROBLEM,
+            ErrorCode.NETWORK_PROBLEM,
+            ErrorCode.VERSION_SKEW,
+            ErrorCode.NODE_PROBLEM,
+            ErrorCode.ADDON_PROBLEM,
+            ErrorCode.UNKNOWN, // and all that are not listed
+            ErrorCode.HOST_LEFT_OUT,
+            ErrorCode.INVALID_DEFINITION);
+
     private ProblemsText() {}
+
+    /** In the order of the plan, except that a lost quorum comes first. */
+    static String errors(Plan plan) {
+        var errors = Diagnostics.errors(plan.diagnostics()).stream()
+                .sorted(Comparator.comparing(it -> !it.code().equals(ErrorCode.ETCD_QUORUM)))
+                .toList();
+        return ProblemLayout.all(errors, plan.cluster().hosts());
+    }
 
     /** The root causes, with the number of steps that cannot be decided because of them. */
     static String causes(Plan plan) {
         long open = plan.steps().stream().filter(PlannedStep::open).count();
         var causes = plan.problems().stream()
                 .filter(ProblemsText::isCause)
-                .map(cause -> "! cause: " + cause.what() + "\n  next: " + cause.remedy() + "\n")
+                .map(cause -> "cause: " + cause.what() + "\n" + ProblemLayout.items("  help: ", cause.remedy()))
                 .collect(Collectors.joining());
         return causes.isEmpty() || open == 0 || !plan.errors().isEmpty()
                 ? causes
-                : causes + "  " + Plan.counted(open, "step") + " cannot be decided until then\n";
+                : causes + "  " + Plan.counted(open, "step") + " cannot be decided until this is fixed\n";
     }
 
-    /** The highlights without the steps that {@link #causes} has counted. */
+    /** The highlights with the remedy of each outage, and without the steps that {@link #causes} has counted. */
     static List<Highlight> highlights(Plan plan) {
-        if (plan.problems().stream().noneMatch(ProblemsText::isCause)) {
-            return plan.highlights();
-        }
-        var open = plan.steps().stream()
-                .filter(PlannedStep::open)
+        boolean caused = plan.problems().stream().anyMatch(ProblemsText::isCause);
+        var counted = plan.steps().stream()
+                .filter(step -> caused && step.open())
                 .map(PlannedStep::id)
                 .toList();
-        return plan.highlights().stream()
-                .filter(it -> !(it.kind().equals(Highlight.DUE) && open.contains(it.subject())))
-                .toList();
+        var shown = new ArrayList<Highlight>();
+        for (var it : plan.highlights()) {
+            if (!(it.kind().equals(Highlight.DUE) && counted.contains(it.subject()))) {
+                shown.add(it);
+            }
+            plan.problems().stream()
+                    .filter(problem -> repeats(problem, it))
+                    .map(problem -> Highlight.of(it.kind(), "", "", "", List.of(), "  help: " + problem.remedy()))
+                    .forEach(shown::add);
+        }
+        return shown;
     }
 
-    /** The other problems. Of those that differ only in their host's name and address, the first stands for all. */
-    static String others(Plan plan) {
-        var addresses = plan.cluster().hosts().stream().collect(Collectors.toMap(Host::name, Host::address));
-        var problems = Problem.merged(plan.problems()).stream()
-                .filter(problem -> !isCause(problem))
-                .sorted(Comparator.comparing(Problem::severity))
+    /** Whether a warning is shown among the effects. A plan keeps an outage in both lists, because programs read either. */
+    static boolean isEffect(Problem problem, Plan plan) {
+        return plan.highlights().stream().anyMatch(it -> repeats(problem, it));
+    }
+
+    private static boolean repeats(Problem problem, Highlight it) {
+        return it.kind().equals(Highlight.EFFECT) && it.toString().equals(problem.what());
+    }
+
+    /** The other warnings, by harm. */
+    static String warnings(Plan plan) {
+        var warnings = plan.diagnostics().stream()
+                .filter(it -> it.severity() == Problem.Severity.WARNING)
+                .filter(it -> !isCause(it.problem()) && !isEffect(it.problem(), plan))
+                .map(it -> Diagnostic.of(it.code(), it.problem())) // its place already has the line
+                .distinct()
+                .sorted(Comparator.comparing(
+                        it -> BY_HARM.indexOf(BY_HARM.contains(it.code()) ? it.code() : ErrorCode.UNKNOWN)))
                 .toList();
-        return Lists.grouped(problems, it -> RootCauses.general(line(it), it.where(), addresses)).values().stream()
-                .map(alike -> line(alike.get(0)) + likewise(alike.subList(1, alike.size())) + "\n")
+        var hosts = plan.cluster().hosts();
+        var names = hosts.stream().map(Host::name).collect(Collectors.toSet());
+        return Lists.grouped(warnings, it -> names.contains(it.where()) ? List.<Object>of(it.code()) : List.<Object>of(it.code(), it.remedy()))
+                .values()
+                .stream()
+                .map(alike -> names.contains(alike.get(0).where()) ? ProblemLayout.all(alike, hosts) : together(alike))
                 .collect(Collectors.joining());
     }
 
-    private static String likewise(List<Problem> more) {
-        return more.isEmpty()
-                ? ""
-                : more.stream().map(Problem::where).collect(Collectors.joining(", ", " (likewise ", ")"));
-    }
-
-    private static String line(Problem it) {
-        return (it.severity() == Problem.Severity.ERROR ? "! error: " : Plan.postpones(it) ? "! " : "! warning: ") + it;
+    /** Warnings with one remedy, as for each workload of a drain, share a block if they share their place. */
+    private static String together(List<Diagnostic> alike) {
+        var first = alike.get(0);
+        if (alike.stream().anyMatch(it -> !it.where().equals(first.where()))) {
+            return ProblemLayout.all(alike, List.of());
+        }
+        var where = Plan.postpones(first.problem()) ? "" : first.where(); // the code says it
+        var facts = alike.stream().map(Diagnostic::what).collect(Collectors.joining("\n  also: "));
+        return ProblemLayout.block(ProblemLayout.label(first), where, facts, first.remedy());
     }
 
     private static boolean isCause(Problem problem) {

@@ -1,22 +1,40 @@
 package io.kha;
 
+import io.kha.internal.definition.Edits;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.util.Shown;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** One apply in a cluster's history, with the definition that it has applied. Immutable. See {@link Kha#history(Cluster)}. */
 public final class Revision implements JsonDocument {
     private final History.Entry entry;
+    private final List<History.Entry> earlier;
 
-    Revision(History.Entry entry) {
+    private Revision(History.Entry entry, List<History.Entry> earlier) {
         this.entry = entry;
+        this.earlier = List.copyOf(earlier);
     }
 
     static List<Revision> of(History history) {
-        return history.entries().stream().map(Revision::new).toList();
+        var all = history.entries();
+        return IntStream.range(0, all.size())
+                .mapToObj(at -> new Revision(all.get(at), all.subList(at + 1, all.size())))
+                .toList();
+    }
+
+    /**
+     * How the definition differs from the last finished revision before this one, or from the previous revision if none had finished.
+     * Empty for the oldest revision in the history. Secrets are not compared.
+     */
+    public List<Highlight> edits() {
+        return new History(earlier).applied()
+                .or(() -> earlier.stream().findFirst())
+                .map(base -> List.copyOf(Edits.between(base.form(), entry.form())))
+                .orElse(List.of());
     }
 
     /** The number of the apply. The first one that was recorded has 1. */
@@ -80,7 +98,7 @@ public final class Revision implements JsonDocument {
     /** Returns one line without the definition. */
     @Override
     public String toString() {
-        return Shown.visible(number() + "  " + time() + "  " + operation() + (ended() ? "" : " (not ended)") + " by "
+        return Shown.visible(number() + "  " + time() + "  " + operation() + (ended() ? "" : " (unfinished)") + " by "
                 + author() + ", kha " + khaBuild());
     }
 }

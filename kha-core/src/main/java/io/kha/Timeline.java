@@ -48,6 +48,11 @@ public final class Timeline implements Consumer<RunEvent> {
      * to do has none.
      */
     public synchronized String toHtml() {
-        return ApplyPage.of(List.copyOf(events));
+        return ApplyPage.of(List.copyOf(events), null);
+    }
+
+    /** Returns the same page with the outcome of the apply. The page of a failed apply then says what to do next. */
+    public synchronized String toHtml(Outcome outcome) {
+        return ApplyPage.of(List.copyOf(events), outcome);
     }
 }

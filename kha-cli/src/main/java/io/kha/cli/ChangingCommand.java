@@ -174,7 +174,7 @@ abstract class ChangingCommand extends ClusterCommand {
         }
         if (page != null) {
             try {
-                Files.writeString(page, timeline.toHtml());
+                Files.writeString(page, timeline.toHtml(outcome));
             } catch (IOException e) { // the exit code speaks of the cluster
                 terminal().err().println("The page " + page + " could not be written: " + e.getMessage());
             }

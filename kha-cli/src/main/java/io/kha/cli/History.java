@@ -18,28 +18,30 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "history",
-        description = "Lists the last applies, or prints the definition of one.",
+        description = "Lists recent applies and their changes, or prints an earlier definition.",
         footer = {"%nExamples:", "  kha history", "  kha history 10.0.0.11 --revision 7 > earlier.yaml"})
 final class History extends HostsCommand {
+
+    private static final int EDITS = 5;
     @Parameters(
             arity = "0..1",
             paramLabel = "MASTER",
-            description = "The address of any master. Default: those of the definition.")
+            description = "The address of any master. Default: the masters in the definition.")
     private @Nullable String master;
 
-    @Option(names = "--port", paramLabel = "N", description = "The port of sshd on that master. Default: 22.")
+    @Option(names = "--port", paramLabel = "N", description = "The SSH port of that master. Default: 22.")
     private int port = 22;
 
     @Option(
             names = "--backup",
             paramLabel = "FILE",
-            description = "Read a backup's file, or - for standard input, and no host.")
+            description = "Read the history from this backup instead of the hosts. Use - for standard input.")
     private @Nullable Path backup;
 
     @Mixin
     private BackupKey key = new BackupKey();
 
-    @Option(names = "--revision", paramLabel = "N", description = "Print the definition of this apply.")
+    @Option(names = "--revision", paramLabel = "N", description = "Print the cluster definition of revision N.")
     private @Nullable Integer number;
 
     @Mixin
@@ -54,7 +56,7 @@ final class History extends HostsCommand {
     int execute() throws IOException {
         var all = revisions();
         if (number == null) {
-            var lines = all.stream().map(Revision::toString).collect(Collectors.joining("\n"));
+            var lines = all.stream().map(it -> it + (it.equals(all.get(all.size() - 1)) ? "" : edits(it))).collect(Collectors.joining("\n"));
             verbatim(all.isEmpty() ? "There is no history. It begins with the next apply." : lines, all);
             return Main.DONE;
         }
@@ -69,6 +71,18 @@ final class History extends HostsCommand {
         printFile(revision.definition(), revision);
         terminal().err().print(needs(revision, terminal()));
         return Main.DONE;
+    }
+
+    private static String edits(Revision revision) {
+        var edits = revision.edits();
+        var indent = "\n     ";
+        var more = indent + "and " + (edits.size() - EDITS) + " more: see kha history --revision " + revision.number();
+        return edits.isEmpty()
+                ? indent + "no setting changed"
+                : edits.stream()
+                        .limit(EDITS)
+                        .map(Object::toString)
+                        .collect(Collectors.joining(indent, indent, edits.size() > EDITS ? more : ""));
     }
 
     private List<Revision> revisions() throws IOException {
@@ -91,11 +105,11 @@ final class History extends HostsCommand {
 
     static String needs(Revision revision, Terminal terminal) {
         var addons = revision.needs().keySet().stream().anyMatch(key -> key.startsWith("addons.install"));
-        var end = addons ? "An add-on whose files are lost goes on running if you move its name to addons.keep.\n" : "";
+        var end = addons ? "If the files of an add-on are lost, move its name to addons.keep to keep it running.\n" : "";
         return revision.needs().isEmpty()
                 ? ""
                 : revision.needs().entrySet().stream()
                         .map(need -> terminal.shown("  " + need.getKey() + ": " + need.getValue()) + "\n")
-                        .collect(Collectors.joining("", "The definition needs what the history does not have:\n", end));
+                        .collect(Collectors.joining("", "The history does not store these files and secrets, so you have to supply them:\n", end));
     }
 }

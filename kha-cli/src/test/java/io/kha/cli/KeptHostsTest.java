@@ -167,7 +167,7 @@ class KeptHostsTest {
         define(text.replace("1.36.4", "1.37.2"));
         var advice = kha(1, "plan", "an upgrade needs all masters, but ip-10-0-0-11 does not answer", "--absent");
         assertFalse(advice.contains("add all masters"), advice);
-        kha(2, "apply --yes --absent ip-10-0-0-11", "all programs keep running", "the rest is postponed");
+        kha(2, "apply --yes --absent ip-10-0-0-11", "all components keep running", "the rest is postponed");
         kha(2, "plan --absent ip-10-0-0-11", "no changes now, other work is postponed");
 
         text = text.replace("10.0.0.11", "10.0.0.14");

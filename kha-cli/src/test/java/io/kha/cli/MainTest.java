@@ -324,7 +324,7 @@ class MainTest {
         var refused = kha(1, "apply ./plan.json").says("max_map_count");
         var all = refused.out() + refused.err();
         assertEquals(2, all.split("saved for another", -1).length, all);
-        assertFalse(all.contains("Steps:"), all);
+        assertFalse(all.contains("Work:"), all);
     }
 
     @Test
@@ -362,7 +362,7 @@ class MainTest {
         kha(0, "adopt 10.0.0.11 -f ./found.yaml");
         assertEquals(2, Definition.read(folder.resolve("found.yaml")).workers().size());
         var drilled = kha(0, "drill --yes --parts scheduler --html ./drill.html --json")
-                .says("scheduler: put back");
+                .says("scheduler: started again");
         assertTrue(drilled.json().at("/acts/0/failovers/0/after").isDouble(), drilled::toString);
         assertTrue(Files.size(folder.resolve("drill.html")) > 0);
         kha(1, "drill --parts scheduler --html ./drill.html").says("nobody answered");

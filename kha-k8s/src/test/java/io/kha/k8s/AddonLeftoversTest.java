@@ -39,7 +39,7 @@ class AddonLeftoversTest extends WithSnapshots {
                         .status());
         for (var addon : List.of(chart(), Manifests.of("note", MAP))) {
             says(
-                    "notes is Terminating, and the apply fails unless it is gone by then. Discovery failed",
+                    "notes is Terminating, and the apply fails unless it is gone before the add-on is installed. Discovery failed",
                     plan(addon).problems());
         }
         assertFalse(plan(chart().namespace("other")).problems().toString().contains("Terminating"));

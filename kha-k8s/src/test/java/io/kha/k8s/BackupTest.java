@@ -121,7 +121,7 @@ class BackupTest {
         cluster = InitLayout.inCase(kind, cluster);
         var backup = backedUp();
         var plan = kha.restore(cluster, backup);
-        assertTrue(plan.summary().contains("takes back every change"), plan::summary);
+        assertTrue(plan.summary().contains("reverts every change"), plan::summary);
         kha.apply(plan).orThrow();
         isRestored();
         create("after");

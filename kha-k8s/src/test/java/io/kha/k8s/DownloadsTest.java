@@ -159,7 +159,7 @@ class DownloadsTest {
             assertEquals(2, asked("amd64/kubelet").size());
 
             fleet.host("w").machine("armv7l");
-            assertTrue(kha.plan(cluster).errors().toString().contains("kha downloads programs only for"));
+            assertTrue(kha.plan(cluster).errors().toString().contains("kha downloads binaries only for"));
         }
     }
 
@@ -262,7 +262,7 @@ class DownloadsTest {
             var plan = Converged.to(kha, cluster);
             assertTrue(plan.diff().contains("/usr/bin/crictl"));
             assertEquals(
-                    "plan on real hosts to see the digests: simulated ones get stand-ins",
+                    "plan on real hosts to see the digests, because a simulation downloads nothing",
                     unpinned(plan).get(0).remedy());
         }
         assertEquals(List.of(), site.asked);

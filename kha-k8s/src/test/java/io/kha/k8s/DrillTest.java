@@ -68,6 +68,7 @@ class DrillTest {
         assertTrue(report.passed(), report::toString);
         assertEquals(drill.parts(), report.acts().stream().map(DrillAct::part).toList());
         assertEquals(0, report.lostWrites());
+        assertTrue(report.toHtml().contains("Drill of prod (simulated)"));
         assertTrue(report.writes() >= 100, report::toString);
         assertTrue(kha.plan(cluster).isEmpty());
         assertTrue(report.toString().lines().allMatch(line -> line.length() <= 80), report::toString);

@@ -404,7 +404,7 @@ class DuringRotationTest {
     }
 
     private static boolean hasOutage(Plan plan) {
-        return plan.summary().contains("the API is away");
+        return plan.summary().contains("the API is unavailable");
     }
 
     @Test

@@ -143,7 +143,7 @@ class GivenNetworksTest {
         says(
                 kha.plan(with(Cni.cilium(PODS, "1.19.6")).with(c -> c.kubernetes("1.35.1")))
                         .problems(),
-                "before the network gets its new version");
+                "before the CNI plugin is upgraded");
         assertEquals(List.of(), networkLosses(converged(with(Cni.cilium(PODS, "1.19.6")))));
         var upgrade = kha.plan(with(Cni.cilium(PODS, "1.19.6")).with(c -> c.kubernetes("1.35.1")))
                 .summary();
@@ -218,7 +218,7 @@ class GivenNetworksTest {
         fleet = SimulatedFleet.of(with(ONE).hosts());
         kha = Built.kha(fleet);
         var chart = Chart.of("cilium", "https://helm.cilium.io", "cilium", "1.20.0");
-        says(kha.plan(with(Cni.chart(PODS, chart))).errors(), "the addresses of 10.0.0.0/8, and so cut");
+        says(kha.plan(with(Cni.chart(PODS, chart))).errors(), "addresses from 10.0.0.0/8, which would make");
         assertEquals(
                 List.of(),
                 kha.plan(with(Cni.chart(PODS, chart.values("ipam: {mode: kubernetes}"))))
@@ -243,7 +243,7 @@ class GivenNetworksTest {
                 "{\"apiVersion\": \"v1\", \"kind\": \"Node\", \"metadata\": {\"name\": \"gone\"}}");
         assertEquals("3", get(AGENT).text("status", "desiredNumberScheduled"));
         assertFalse(ids(kha.plan(cluster)).contains("network/ready"));
-        assertFalse(kha.verify(cluster).toString().contains("does not serve"));
+        assertFalse(kha.verify(cluster).toString().contains("the pod network is not ready"));
     }
 
     @Test
@@ -269,7 +269,7 @@ class GivenNetworksTest {
         says(networkLosses(kha.plan(cluster.with(c -> c.network(Cni.chart(PODS, own))))), "Services stop working");
 
         var second = cluster.with(c -> c.addons(Addons.of(Manifests.of("second", SETTINGS))));
-        says(kha.plan(second).problems(), "it is a network for pods");
+        says(kha.plan(second).problems(), "is a second CNI plugin");
         fleet.crash(fleet.host("ip-10-0-0-21"));
         var changed = cluster.with(c -> c.network(cluster.network().chart(it -> it.values("MTU: 1400"))));
         says(kha.plan(changed, "ip-10-0-0-21").problems(), "neither restarted for a changed ConfigMap");

@@ -18,6 +18,7 @@ import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
+import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -102,7 +103,7 @@ class HighlightsTest {
         var lines = plan.summary()
                 .lines()
                 .skip(1)
-                .takeWhile(line -> !line.matches("Steps:|[-!] .*"))
+                .takeWhile(line -> !line.matches("(Work|Awaits): .*"))
                 .toList();
         var text = String.join("\n", lines) + "\n";
         assertEquals(expected, text.replaceAll(" \\(\\d{4}-\\S+, by [^)]*\\)", " (..)"), plan::summary);
@@ -146,7 +147,7 @@ class HighlightsTest {
     void aNewWorker() throws IOException {
         begins(plan(BUILT.replace("10.0.0.22", "10.0.0.22, 10.0.0.23")), """
                 Changed:  + worker 10.0.0.23
-                Effects:  no drain, no reboot; all programs keep running
+                Effects:  no drain, no reboot; all components keep running
                 """);
     }
 
@@ -196,7 +197,7 @@ class HighlightsTest {
         begins(plan(BUILT.replaceFirst("system:.*", "")), """
                 Changed:  system sysctl: - vm.max_map_count=262144 (back to its default)
                           system ports: - 8443/tcp
-                Effects:  gives kernel settings their earlier values on 5 hosts
+                Effects:  restores the earlier sysctl values on 5 hosts
                 """);
     }
 
@@ -243,6 +244,9 @@ class HighlightsTest {
     void anEarlierDefinition() throws IOException {
         apply(BUILT + FLAG);
         apply(BUILT + FLAG + "dns: {replicas: 3}");
+        assertEquals(
+                List.of("[dns: + replicas=3]", "[apiserver: + event-ttl=2h]", "[]"),
+                kha.history(defined(BUILT)).stream().map(it -> it.edits().toString()).toList());
         begins(plan(BUILT), """
                 Changed:  dns: - replicas=3 (back to its default)
                           apiserver: - event-ttl=2h (back to its default)
@@ -259,9 +263,9 @@ class HighlightsTest {
         fleet.host("ip-10-0-0-22").delete("/etc/sysctl.d/90-kha.conf");
         begins(plan(BUILT), """
                 History:  the definition is unchanged since revision 1 (..)
-                Drifted:  10.0.0.22: settings are missing, or not set at each boot (host/sysctl)
+                Drifted:  10.0.0.22: settings are missing, or not set at each boot (operating system)
                           10.0.0.12: kha-keepalived does not run
-                Effects:  no drain, no reboot; all programs keep running
+                Effects:  no drain, no reboot; all components keep running
                 """);
     }
 
@@ -275,14 +279,14 @@ class HighlightsTest {
         assertTrue(kha.apply(plan(text)) instanceof Outcome.Failed);
         begins(plan(text), """
                 Changed:  system sysctl vm.max_map_count 262144 -> 524288
-                History:  revision 2 (..) has not ended; this plan also has what that left to do
-                Effects:  no drain, no reboot; all programs keep running
+                History:  revision 2 (..) is unfinished; this plan includes its remaining work
+                Effects:  no drain, no reboot; all components keep running
                 """);
         begins(plan(BUILT), """
-                Reverts:  this undoes revision 2 (..), which has not ended: its edit was "system sysctl vm.max_map_count 262144 -> 524288"
+                Reverts:  this undoes revision 2 (..), which is unfinished: its edit was "system sysctl vm.max_map_count 262144 -> 524288"
                 History:  the definition is unchanged since revision 1 (..)
-                Due:      4 hosts: vm.max_map_count is 524288, not 262144 (system/sysctl)
-                Effects:  no drain, no reboot; all programs keep running
+                Due:      4 hosts: vm.max_map_count is 524288, not 262144 (operating system)
+                Effects:  no drain, no reboot; all components keep running
                 """);
     }
 
@@ -291,17 +295,17 @@ class HighlightsTest {
         Hosts.range("10.0.0.11", 3)
                 .forEach(master -> fleet.host(master.name()).delete("/var/lib/kha/settings/history.json.gz"));
         begins(plan(BUILT.replace("1.35.8", "1.36.4").replace("10.0.0.22", "10.0.0.22, 10.0.0.23")), """
-                Changed:  kubernetes 1.35.8 -> 1.36.4
+                To do:    kubernetes 1.35.8 -> 1.36.4
                           + worker 10.0.0.23
-                History:  no apply is recorded yet, so kha compares with the hosts alone
+                History:  no apply is recorded yet, so kha can only compare the definition with the hosts
                 Effects:  drains 5 nodes, one at a time
                           restarts 3 apiservers, one at a time; the API stays available
                           restarts kube-scheduler, kube-controller-manager on 3 hosts, one at a time
                           replaces the pods of kube-proxy, CoreDNS, by a rolling update
                 """);
         begins(plan(BUILT + FLAG), """
-                History:  no apply is recorded yet, so kha compares with the hosts alone
-                Due:      3 hosts: changes of apiserver (--event-ttl) (settings/control-plane)
+                History:  no apply is recorded yet, so kha can only compare the definition with the hosts
+                Due:      3 hosts: changes of apiserver (--event-ttl) (Kubernetes configuration)
                 Effects:  restarts 3 apiservers, one at a time; the API stays available
                 """);
     }
@@ -313,10 +317,39 @@ class HighlightsTest {
             begins(bare.plan(cluster), """
                 Purpose:  builds a new cluster of Kubernetes 1.35.8, with containerd
                           3 masters, 2 workers, an external etcd of 3 members
-                          the API at 10.0.0.10:8443; the pods' network 10.244.0.0/16 (bridge)
-                Effects:  no drain, no reboot; all programs keep running
+                          API endpoint 10.0.0.10:8443, pod network 10.244.0.0/16 (bridge)
+                Effects:  no downtime, because these hosts do not run the cluster yet
                 """);
         }
+    }
+
+    @Test
+    void aBuildAndAnUpgradeFitAScreen_withTheMainFactFirst() throws IOException {
+        var text = BUILT.replaceFirst("programs:.*", "etcd: {stacked: true}");
+        var cluster = defined(text);
+        var hosts = SimulatedFleet.of(cluster);
+        try (var own = Built.kha(hosts)) {
+            var build = own.plan(cluster);
+            fits(build, "Purpose:  builds a new cluster");
+            hosts.failAt(
+                    point -> point.host().equals("ip-10-0-0-22") && String.valueOf(point.op()).contains("join"),
+                    Fault.exit(1, "no"));
+            assertTrue(own.apply(build) instanceof Outcome.Failed);
+            var resumed = own.plan(cluster);
+            fits(resumed, "History:  continues the unfinished build");
+            assertFalse(resumed.summary().contains("Changed:"), resumed::summary);
+            own.apply(resumed).orThrow();
+            var upgrade = own.plan(defined(text.replace("1.35.8", "1.36.90"))); // without pinned digests
+            fits(upgrade, "Changed:  kubernetes 1.35.8 -> 1.36.90");
+            assertTrue(upgrade.summary().contains("restarts kube-apiserver, etcd"), upgrade::summary);
+        }
+    }
+
+    private static void fits(Plan plan, String mainFact) {
+        var screen = ProblemLayout.wrapped(plan.summary(), 100);
+        assertTrue(screen.startsWith(plan + "\n" + mainFact), screen);
+        assertTrue(screen.lines().count() < 30 && screen.lines().allMatch(line -> line.length() <= 100), screen);
+        assertTrue(plan.steps().stream().noneMatch(step -> screen.contains(step.id())), screen);
     }
 
     @Test
@@ -325,16 +358,19 @@ class HighlightsTest {
         begins(kha.resetCluster(cluster), """
                 Purpose:  resets the whole cluster
                 Effects:  this plan destroys the cluster and all its data
+                            help: check that the definition lists all hosts, because other hosts are not reset
                           wipes 5 hosts, all at once
                 """);
         begins(kha.resetHosts(cluster, "ip-10-0-0-22"), """
-                Purpose:  takes hosts out of the cluster; the next apply joins those again that the definition names
+                Purpose:  removes hosts from the cluster; the next apply rejoins any that are still defined
                 Effects:  drains 10.0.0.22
                           wipes 10.0.0.22
                 """);
         begins(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA), """
-                Purpose:  rotates keys, stage 1 of 3: makes new keys, which are trusted beside the old
-                Effects:  this plan restarts every Deployment, StatefulSet and DaemonSet whose pods have a token
+                Purpose:  rotates keys, stage 1 of 3: creates new keys, and trusts both the old and the new ones
+                          a rotation cannot be undone, except by restoring an earlier backup
+                Effects:  this plan restarts every Deployment, StatefulSet and DaemonSet whose pods mount a service account token
+                            help: apply in a maintenance window; to exempt a pod, annotate it with io.kha/reloads-credentials=true
                           restarts 3 apiservers, one at a time; the API stays available
                           restarts kube-controller-manager, kube-scheduler on 3 hosts, one at a time
                           restarts the kubelet on 5 nodes, one at a time; pods keep running
@@ -344,7 +380,8 @@ class HighlightsTest {
         kha.backup(cluster, backup);
         begins(kha.restore(cluster, backup), """
                 Purpose:  restores the cluster from a backup
-                Effects:  this plan stops the API, and takes back every change since the backup
+                Effects:  this plan stops the API, and reverts every change since the backup
+                            help: power off all former hosts of the cluster that are not in the definition
                 """);
     }
 
@@ -387,7 +424,8 @@ class HighlightsTest {
                             c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "2h"))))),
                     """
                     Changed:  apiserver: + event-ttl=2h
-                    Effects:  the API is away while the only apiserver restarts
+                    Effects:  the API is unavailable while the only apiserver restarts
+                                help: apply in a maintenance window
                               restarts kube-apiserver on 10.0.0.1
                     """);
         }
@@ -419,7 +457,7 @@ class HighlightsTest {
     @Test
     void aRefusedPlanHasItsErrorsFirst() throws IOException {
         var lines = plan(BUILT + "dnsDomain: example.local").summary().lines().toList();
-        assertTrue(lines.get(1).startsWith("! error: "), lines::toString);
+        assertTrue(lines.get(1).startsWith("error["), lines::toString);
         assertEquals("Changed:  + dnsDomain=example.local", lines.get(lines.size() - 1));
     }
 }

@@ -183,7 +183,7 @@ class KeptClusterTest {
                 "application/json",
                 "{metadata: {name: dns}, spec: {selector: {matchExpressions: [{key: k8s-app, operator: In, values: [kube-dns]}]}}, status: {expectedPods: 2, desiredHealthy: 2}}");
         refuses(kha.plan(newer), "kube-system/dns will block the drain");
-        refuses(kha.plan(newer), "it never allows an eviction");
+        refuses(kha.plan(newer), "the PDB never allows an eviction");
         assertEquals("prod: no changes", kha.plan(cluster).toString());
         fleet.crash(host(masters.get(2)));
         Converged.postponed(kha.plan(newer, masters.get(2).name()), "an upgrade needs all masters");
@@ -379,7 +379,7 @@ class KeptClusterTest {
                 .programs(cluster.programs())));
         refuses(kha.plan(cluster), "add the endpoint and apply, then add the masters");
         become(cluster.with(c -> c.masters(masters.get(0))));
-        assertTrue(become(cluster).problems().toString().contains("the API is away while the only apiserver restarts"));
+        assertTrue(become(cluster).problems().toString().contains("the API is unavailable while the only apiserver restarts"));
     }
 
     @SlowAfterFirstCase

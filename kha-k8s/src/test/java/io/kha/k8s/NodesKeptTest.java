@@ -178,7 +178,7 @@ class NodesKeptTest {
                 lost(kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))))));
         var summary = kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))))
                 .summary();
-        says(summary, "ends the pods that are listed below");
+        says(summary, "terminates the pods that are listed below");
         assertFalse(summary.contains("keep running"), summary);
     }
 

@@ -221,7 +221,7 @@ class RepairTest {
         Converged.to(kha, cluster);
 
         switchOff("m2");
-        says(kha.plan(out, "m2").errors(), "too few other members");
+        says(kha.plan(out, "m2").errors(), "too few reachable members");
     }
 
     @Test
@@ -331,7 +331,7 @@ class RepairTest {
     void nodesGoOutOneAtATime() {
         says(kha.plan(out(SMALL, "w1", "w2")).errors(), "at the same time");
         apply(out(SMALL, "w1"));
-        says(kha.plan(out(SMALL, "w2")).errors(), "end their repair first");
+        says(kha.plan(out(SMALL, "w2")).errors(), "finish their repair first");
         says(apply(out(SMALL, "w1", "w2")).problems(), "no other worker");
         Converged.to(kha, SMALL);
     }

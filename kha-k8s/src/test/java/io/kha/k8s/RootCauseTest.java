@@ -44,7 +44,7 @@ class RootCauseTest extends WithSnapshots {
         advisesNoRestore(report.findings());
         var plan = kha.plan(cluster).summary();
         says(
-                "! cause: " + MASTERS + ": containerd cannot start etcd",
+                "cause: " + MASTERS + ": containerd cannot start etcd",
                 plan.lines().toList().get(1));
         says("steps cannot be decided", plan);
         assertFalse(plan.contains("decided during the apply"), plan);
@@ -154,7 +154,7 @@ class RootCauseTest extends WithSnapshots {
         says("ERROR host/answers ip-10-0-0-1, ip-10-0-0-2: ", report);
         says("kha.restore", report);
         assertFalse(report.toString().contains("leaders"), report::toString);
-        says("plan again (likewise ip-10-0-0-2)\n", kha.plan(cluster).summary());
+        says("--> ip-10-0-0-1 (likewise ip-10-0-0-2)\n", kha.plan(cluster).summary());
     }
 
     private Report begins(String risk, String cause, String next) {

@@ -199,7 +199,7 @@ class RoutineChangesTest {
         hosts.ask(
                 "PATCH", DEPLOYMENT + "?fieldManager=kubectl", "application/merge-patch+json", "{spec: {replicas: 5}}");
         try (var other = Built.kha(hosts)) {
-            says(other.plan(cluster.with(c -> c.workers(W1, W2))).postponed(), "stays so while hosts join");
+            says(other.plan(cluster.with(c -> c.workers(W1, W2))).postponed(), "leaves it unchanged while hosts join");
         }
     }
 

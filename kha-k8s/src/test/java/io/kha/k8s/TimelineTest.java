@@ -50,10 +50,22 @@ class TimelineTest {
         assertEquals("ip-10-0-0-1 kubeadm/init", before(events, "ip-10-0-0-11", "kubeadm/join"));
         var page = timeline.toHtml();
         for (var part : List.of(
-                "Apply to prod", ">ip-10-0-0-11<", "<td>kubeadm/init</td>", "class=\"chain\"", "class=\"rest\"")) {
+                "Apply to prod", "on 2 hosts and the API", ">ip-10-0-0-11<", "<td>kubeadm/init</td>", "class=\"chain\"", "class=\"rest\"")) {
             assertTrue(page.contains(part), () -> part + "\n" + page);
         }
         assertFalse(page.contains("class=\"bad\""), page);
+    }
+
+    @Test
+    void aFailureKeepsItsLines_andHasItsRemedy() {
+        var timeline = Timeline.create();
+        var fleet = SimulatedFleet.of(cluster);
+        fleet.failAlways(point -> point.op() != null, Failure.exit(1, "<first>\nsecond"));
+        try (var kha = Kha.over(fleet, o -> o.listener(timeline))) {
+            var page = timeline.toHtml(kha.apply(kha.plan(cluster)));
+            assertTrue(page.contains("&lt;first&gt;\n") && page.contains("apply again"), page);
+            assertTrue(timeline.toHtml().contains("&lt;first&gt;\nsecond"));
+        }
     }
 
     private static boolean ended(Event event) {

@@ -26,6 +26,12 @@ public final class Edits {
     /** Settings that have no default: without them, something is off. */
     private static final List<String> OPTIONAL = List.of("maintenance.snapshots", "hardening", "system.proxy");
 
+    /** Settings that go to another tool with their types, so that {@code "200"} is not {@code 200}. */
+    private static final Pattern TYPED =
+            Pattern.compile("(kubeadm\\.(kubelet|kubeProxy)|pools\\.[^.]+\\.kubelet|.*\\.values)\\..*");
+
+    private static final Pattern HOLD = Pattern.compile("maintenance\\.holdWorkers|pools\\.[^.]+\\.holdVersion");
+
     private final List<Highlight> found = new ArrayList<>();
     private final JsonNode wanted;
 
@@ -122,7 +128,9 @@ public final class Edits {
                 && !parent.path().contains(".values")
                 && !key.equals("values")
                 && Stream.of("file", "text", "secret", "env").anyMatch(present.get(0)::has);
-        if (file) {
+        if (HOLD.matcher(place.path()).matches()) {
+            add(place, was, is, hold(parent, after));
+        } else if (file) {
             add(
                     place,
                     was.isEmpty() ? "" : HIDDEN,
@@ -133,7 +141,7 @@ public final class Edits {
         } else if (filled && present.stream().allMatch(JsonNode::isArray)) {
             items(parent, key, entries(before), entries(after));
         } else if (before.isMissingNode()) {
-            add(place, was, is, parent.before("+ " + key + (is.equals(HIDDEN) ? "" : "=" + is)));
+            add(place, was, is, parent.before("+ " + key + (is.equals(HIDDEN) ? "" : "=" + typed(place, after))));
         } else if (after.isMissingNode()) {
             var then = OPTIONAL.stream()
                     .filter(path -> (place.path() + ".").startsWith(path + ".")
@@ -141,12 +149,29 @@ public final class Edits {
                     .map(path -> " (this turns off " + path + ")")
                     .findFirst()
                     .orElse(parent.path().matches(".*\\.labels|network") ? "" : " (back to its default)");
-            var lost = (was.equals(HIDDEN) ? "" : "=" + was) + then;
+            var lost = (was.equals(HIDDEN) ? "" : "=" + typed(place, before)) + then;
             add(place, was, is, parent.before("- " + key + lost));
         } else {
             var hidden = was.equals(HIDDEN) || is.equals(HIDDEN);
-            add(place, was, is, hidden ? place.before("changed") : place.words() + " " + was + " -> " + is);
+            add(place, was, is, hidden ? place.before("changed") : place.words() + " " + typed(place, before) + " -> " + typed(place, after));
         }
+    }
+
+    /** Says what a hold does and not its key, because the stages of an upgrade set holds that the user has not written. */
+    private static String hold(Place parent, JsonNode after) {
+        boolean pool = parent.path().startsWith("pools.");
+        var workers = pool ? "workers of " + parent.words() : "workers";
+        if (after.asBoolean()) {
+            return workers + " keep their current version for now";
+        }
+        return workers + (pool && after.isMissingNode()
+                ? " are upgraded together with the other workers"
+                : " follow the version of the control plane");
+    }
+
+    private static String typed(Place place, JsonNode value) {
+        boolean misleads = value.isTextual() && value.asText().matches("true|false|null|-?\\d+(\\.\\d+)?");
+        return misleads && TYPED.matcher(place.path()).matches() ? '"' + shown(value) + '"' : shown(value);
     }
 
     private void items(Place parent, String key, Map<String, JsonNode> before, Map<String, JsonNode> after) {
@@ -203,7 +228,7 @@ public final class Edits {
 
     private static String entry(JsonNode item) {
         if (!item.has("name")) {
-            return shown(item);
+            return item.path("command").isTextual() ? "command: " + beginning(item.get("command").asText()) : item.isObject() ? beginning(flow(item)) : shown(item);
         }
         var hosts = item.has("hosts")
                 ? "with " + Lists.few(List.copyOf(entries(item.get("hosts")).keySet()))
@@ -219,10 +244,22 @@ public final class Edits {
     }
 
     private static String shown(JsonNode value) {
-        var text = value.isContainerNode() ? value.toString().replace("\"", "") : value.asText();
+        var text = value.isContainerNode() ? flow(value) : value.asText();
         return text.length() > LONGEST || text.contains("\n")
                 ? HIDDEN
                 : text.isEmpty() && value.isTextual() ? "\"\"" : text;
+    }
+
+    private static String flow(JsonNode container) {
+        return container.isArray()
+                ? Lists.stream(container).map(Edits::shown).collect(Collectors.joining(",", "[", "]"))
+                : container.properties().stream()
+                        .map(field -> field.getKey() + ":" + shown(field.getValue()))
+                        .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private static String beginning(String text) {
+        return text.strip().replaceFirst("^(.{0," + LONGEST + "}+)(?s:.+)", "$1" + HIDDEN);
     }
 
     private void add(Place place, String before, String after, String text) {

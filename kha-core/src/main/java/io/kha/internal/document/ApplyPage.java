@@ -1,5 +1,6 @@
 package io.kha.internal.document;
 
+import io.kha.Outcome;
 import io.kha.RunEvent;
 import io.kha.internal.render.Text;
 import io.kha.internal.util.Shown;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** An apply as a page with a time line: the steps of each host, and the longest chain of steps that waited for each other. */
 public final class ApplyPage {
@@ -43,20 +45,20 @@ public final class ApplyPage {
     }
 
     /** The page of the events of one apply. */
-    public static String of(List<RunEvent> events) {
+    public static String of(List<RunEvent> events, @Nullable Outcome outcome) {
         var all = Work.of(events);
-        return all.isEmpty() ? Text.NOTHING_APPLIED.with(Map.of()) : new ApplyPage(all).html(events.get(0));
+        return all.isEmpty() ? Text.NOTHING_APPLIED.with(Map.of()) : new ApplyPage(all).html(events.get(0), outcome);
     }
 
-    private String html(RunEvent event) {
-        var problems = all.values().stream()
+    private String html(RunEvent event, @Nullable Outcome outcome) {
+        var problems = outcome instanceof Outcome.Failed failed ? List.of(failed.failure().message()) : all.values().stream()
                 .filter(work -> !work.failure().isEmpty())
-                .map(work -> Shown.visible(work.host() + ": " + work.step() + ": " + work.failure()))
+                .map(work -> Shown.lines(work.host() + ": " + work.step() + ": " + work.failure()))
                 .toList();
         var values = new LinkedHashMap<String, Object>();
         values.put("title", "Apply to " + event.cluster());
-        values.put("passed", problems.isEmpty());
-        values.put("verdict", problems.isEmpty() ? "" : "failed");
+        values.put("passed", false);
+        values.put("verdict", !problems.isEmpty() ? "failed" : outcome instanceof Outcome.Cancelled ? "not finished" : "");
         values.put("facts", facts(event));
         values.put("problems", problems);
         values.put("height", Bar.TOP + rows.size() * Bar.ROW + 22);
@@ -68,18 +70,18 @@ public final class ApplyPage {
         values.put(
                 "legend",
                 List.of(
-                        Bar.key("chain", "the longest chain: each step waited for the one before"),
+                        Bar.key("chain", "the critical path: each step waited for the one before"),
                         Bar.key("rest", "other steps")));
-        values.put("head", List.of("Longest chain", "On", "Began after", "Waited", "Took"));
+        values.put("head", List.of("Critical path", "On", "Started after", "Waited", "Took"));
         values.put("lines", lines());
         return Text.TIMELINE.with(values);
     }
 
     private String facts(RunEvent event) {
         var busy = chain.stream().map(Work::took).reduce(Duration.ZERO, Duration::plus);
-        return all.size() + " steps on " + rows.size() + " hosts in "
+        return all.size() + " steps on " + WorkText.places(rows.keySet()) + " in "
                 + DrillText.seconds(Duration.between(axis.began(), axis.ended()))
-                + "; the " + chain.size() + " steps of the longest chain took " + DrillText.seconds(busy) + " of that; "
+                + ". The critical path took " + DrillText.seconds(busy) + ". Started "
                 + axis
                 + ", run " + event.run();
     }

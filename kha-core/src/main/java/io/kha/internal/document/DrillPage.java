@@ -45,7 +45,7 @@ public final class DrillPage {
         var y = Bar.TOP + rows.size() * Bar.ROW;
         rows.add(Bar.row("API", y, TALL, answers(requests)));
         var values = new LinkedHashMap<String, Object>();
-        values.put("title", "Drill of " + report.cluster());
+        values.put("title", "Drill of " + report.cluster() + (report.simulated() ? " (simulated)" : ""));
         values.put("passed", report.passed());
         values.put("verdict", report.passed() ? "passed" : "not passed");
         values.put("facts", facts());
@@ -69,7 +69,7 @@ public final class DrillPage {
     }
 
     private String facts() {
-        return report.requests() + " requests, " + report.failedRequests() + " failed, 99 of 100 within "
+        return report.requests() + " requests, " + report.failedRequests() + " failed, 99% within "
                 + report.p99().toMillis() + " ms; longest outage of the API " + seconds(report.longestOutage()) + "; "
                 + report.writes() + " writes, " + report.lostWrites() + " lost; " + axis;
     }

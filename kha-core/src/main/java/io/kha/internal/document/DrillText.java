@@ -26,8 +26,7 @@ public final class DrillText {
                 + " parts, one after the other, about " + (drill.parts().size() + 1) + " minutes\n" + table
                 + wrapped(skipped(drill.skipped()))
                 + TextTable.wrapped(
-                        "Each part is put back before the next one is stopped. If kha ends early, every host puts back its own"
-                                + " parts within two minutes.")
+                        "Each component is started again before the next one is stopped. If kha is interrupted, each host restarts its stopped components within two minutes.")
                 + (drill.parts().contains(Drill.HOST)
                         ? TextTable.wrapped("A host that is switched off stays off until it is switched on by hand.")
                         : "")
@@ -39,7 +38,8 @@ public final class DrillText {
     /** What "passed" does not say: the failures that the cluster can take, and the parts that were not tried. */
     static List<String> limits(DrillReport report) {
         var now = report.health().map(health -> "The cluster now: " + health + ".");
-        return Lists.concat(now.stream().toList(), skipped(report.skipped()));
+        var all = Lists.concat(now.stream().toList(), skipped(report.skipped()));
+        return report.simulated() ? Lists.with(all, "The hosts were simulated, so this says nothing about a real cluster.") : all;
     }
 
     private static List<String> skipped(Map<String, String> parts) {
@@ -54,11 +54,11 @@ public final class DrillText {
 
     private static String what(String part, Drill drill) {
         return switch (part) {
-            case Drill.CONTROLLER_MANAGER, Drill.SCHEDULER -> "stop the leader, then each next one";
+            case Drill.CONTROLLER_MANAGER, Drill.SCHEDULER -> "stop the leader, then each new leader";
             case Drill.APISERVER -> "stop one kube-apiserver";
             case Drill.LOAD_BALANCER -> "stop nginx on the master with the VIP";
             case Drill.KEEPALIVED -> "stop keepalived on the master with the VIP";
-            case Drill.ETCD -> "stop the leading member";
+            case Drill.ETCD -> "stop the etcd leader";
             default ->
                 drill.cluster().endpoint().vip().isPresent()
                         ? "switch off the master with the VIP"
@@ -78,7 +78,7 @@ public final class DrillText {
         }
         text.append(table).append('\n');
         text.append(TextTable.wrapped(report.requests() + " requests through the endpoint: " + report.failedRequests()
-                + " failed, 99 of 100 within " + report.p99().toMillis() + " ms; longest outage "
+                + " failed, 99% within " + report.p99().toMillis() + " ms; longest outage "
                 + seconds(report.longestOutage()) + "."));
         text.append(TextTable.wrapped(report.writes() + " writes confirmed, " + report.lostWrites() + " lost."));
         report.problems().forEach(problem -> text.append(TextTable.wrapped("Problem: " + problem)));

@@ -12,14 +12,14 @@ public final class HighlightsText {
     /** With the plan's first line they are ten. */
     private static final int LINES = 9;
 
-    private static final int WIDTH = 90;
+    static final int WIDTH = 90;
     private static final String INDENT = " ".repeat(10);
 
     private HighlightsText() {}
 
     /** Nine lines, of which each label gets one in turn; more only for effects, since any may be an outage or a drain. */
     public static String brief(List<Highlight> highlights) {
-        var sections = grouped(highlights, HighlightsText::label);
+        var sections = grouped(highlights, Highlight::kind);
         var room = new int[sections.size()];
         for (int turn = 0, left = LINES; turn < LINES; turn++) {
             for (int i = room.length - 1; i >= 0 && left > 0; i--) {
@@ -31,7 +31,7 @@ public final class HighlightsText {
         }
         var text = new StringBuilder();
         for (int i = 0; i < room.length; i++) {
-            text.append(labelled(sections.get(i), fitted(sections.get(i), room[i])));
+            text.append(labelled(label(sections.get(i), highlights), fitted(sections.get(i), room[i])));
         }
         return text.toString();
     }
@@ -40,15 +40,17 @@ public final class HighlightsText {
     public static String whole(List<Highlight> highlights) {
         return brief(highlights).lines().count() >= highlights.size()
                 ? ""
-                : grouped(highlights, HighlightsText::label).stream()
-                        .map(section -> labelled(section, texts(section)))
+                : grouped(highlights, Highlight::kind).stream()
+                        .map(section -> labelled(label(section, highlights), texts(section)))
                         .collect(Collectors.joining("", "\nIn full:\n", ""));
     }
 
-    private static String label(Highlight highlight) {
-        return switch (highlight.kind()) {
+    /** Without a history, kha knows what the hosts lack, but not whether the user has changed anything. */
+    private static String label(List<Highlight> section, List<Highlight> all) {
+        boolean unrecorded = all.stream().anyMatch(it -> it.subject().equals("unrecorded"));
+        return switch (section.get(0).kind()) {
             case Highlight.PURPOSE -> "Purpose:";
-            case Highlight.EDIT -> "Changed:";
+            case Highlight.EDIT -> unrecorded ? "To do:" : "Changed:";
             case Highlight.REVERT -> "Reverts:";
             case Highlight.DRIFT -> "Drifted:";
             case Highlight.DUE -> "Due:";
@@ -57,8 +59,7 @@ public final class HighlightsText {
         };
     }
 
-    private static String labelled(List<Highlight> section, List<String> lines) {
-        var label = label(section.get(0));
+    static String labelled(String label, List<String> lines) {
         return label + INDENT.substring(label.length()) + String.join("\n" + INDENT, lines) + "\n";
     }
 

@@ -129,7 +129,7 @@ public final class ProblemLayout {
     }
 
     /** The alternatives of a remedy, one below the other. */
-    static String items(String prefix, String remedy) {
+    public static String items(String prefix, String remedy) {
         return Clauses.of(remedy).stream()
                 .map(clause -> clause.replaceFirst("; $", "\n"))
                 .collect(Collectors.joining())

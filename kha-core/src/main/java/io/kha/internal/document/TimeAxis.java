@@ -12,7 +12,7 @@ import java.util.Map;
 /** Where times are on a page's time line. */
 record TimeAxis(Instant began, Instant ended) {
     private static final double LEFT = 130;
-    private static final double RIGHT = 995;
+    private static final double RIGHT = 975;
     private static final int MARKS = 12;
     private static final List<Integer> STEPS = List.of(1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600);
 

@@ -74,7 +74,7 @@ public final class DrillRun {
         for (var host : target.cluster().outForRepair()) {
             if (Where.mastersAndEtcd(target.cluster()).contains(host)) {
                 throw ErrorCode.UNFINISHED_WORK.exception(host
-                        + " is out for repair, so nothing was stopped: a drill needs all masters and members of etcd");
+                        + " is out for repair, so nothing was stopped: a drill needs all masters and etcd members");
             }
         }
         var report = target.verify();
@@ -125,7 +125,8 @@ public final class DrillRun {
             report.writes(users.counter().confirmed(), users.counter().lost());
             problems.forEach((what, code) -> report.problem(code, what));
             health.ifPresent(report::health);
-            drill.parts().stream().skip(acts.size()).forEach(part -> report.skipped(part, "the drill ended before it"));
+            report.simulated(target.simulated());
+            drill.parts().stream().skip(acts.size()).forEach(part -> report.skipped(part, "the drill stopped early"));
             drill.skipped().forEach(report::skipped);
         });
     }
@@ -147,7 +148,7 @@ public final class DrillRun {
         } finally {
             switches.putBack().forEach((failure, code) -> events.add(act -> act.problem(code, failure)));
         }
-        listener.accept(part + ": put back");
+        listener.accept(part + ": started again");
         var recovery = part.equals(Drill.HOST) ? BOOT : RECOVERY;
         healthy = await(users, recovery, () -> {
                     leader(Leader.CONTROLLER_MANAGER); // for the time line, as all others
@@ -166,7 +167,7 @@ public final class DrillRun {
             events.add(act -> act.problem(
                     code,
                     "the cluster is not healthy " + recovery.toMinutes()
-                            + " minutes after everything was put back, so the drill ended here: " + findings));
+                            + " minutes after all components were started again, so the drill stopped: " + findings));
         }
         var ended = target.now();
         return report -> report.act(part, began, ended, act -> events.forEach(event -> event.accept(act)));
@@ -225,7 +226,7 @@ public final class DrillRun {
                 .findFirst()
                 .orElseThrow(() -> ErrorCode.CONTROL_PLANE_PROBLEM.exception(
                         "the leader of " + what.component() + " runs on " + Shown.quoted(from)
-                                + ", which is no host of the cluster's definition, so nothing was stopped"));
+                                + ", which is not in the cluster definition, so nothing was stopped"));
         listener.accept(part + ": stopping " + (what.name().isEmpty() ? "the host" : what.name() + " on") + " " + from);
         switches.stop(host, what);
         return target.now();

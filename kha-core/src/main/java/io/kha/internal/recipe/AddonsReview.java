@@ -44,7 +44,7 @@ final class AddonsReview {
                     && (!(addon instanceof Chart chart) || Releases.isOnlyChangedByHand(chart, fleet))) {
                 plan.postpone(
                         step,
-                        "the add-on " + addon.name() + " was changed by hand, and stays so while hosts join",
+                        "the add-on " + addon.name() + " was changed by hand, and kha leaves it unchanged while hosts join",
                         "to keep the change, put it into the add-on; to undo it, apply " + Remedy.NEW_PLAN.in(fleet)
                                 + " afterwards, and confirm that loss");
             }
@@ -75,11 +75,11 @@ final class AddonsReview {
                 .forEach((release, pods) -> warnings.add(Problem.warning(
                         "add-on " + release,
                         Repairs.absence(out, cluster)
-                                + ", and the apply fails if a Helm hook needs that node or its pods. The last revision has "
+                                + ", and the apply fails if a Helm hook needs that node or its pods. The Helm release has the hooks "
                                 + Lists.few(pods.stream()
                                         .map(pod -> hook(pod, excuse))
                                         .toList()),
-                        "if so, leave the add-on as it was until the host is back; then "
+                        "if a hook needs the node, leave the add-on unchanged until the host is back, then "
                                 + Remedy.END_REPAIR.in(cluster, Lists.few(names)))));
         return warnings;
     }

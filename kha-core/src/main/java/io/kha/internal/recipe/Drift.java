@@ -2,6 +2,7 @@ package io.kha.internal.recipe;
 
 import io.kha.Highlight;
 import io.kha.PlannedStep;
+import io.kha.internal.document.WorkText;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
@@ -56,7 +57,7 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                                 .filter(secret::contains)
                                 .toList())
                 .filter(paths -> !paths.isEmpty() && hosts.runs(hosts.named(step.host())))
-                .map(paths -> "the secret in " + Lists.few(paths) + " differs from the definition's"));
+                .map(paths -> "the secret in " + Lists.few(paths) + " differs from the definition"));
     }
 
     private boolean changes(PlannedStep step) {
@@ -66,14 +67,14 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
     /** Steps that only wait, or may need nothing, are left out, unless the plan has no others. */
     private Optional<String> reason(PlannedStep step) {
         if (!hosts.runs(hosts.named(step.host()))) {
-            return Optional.of("not in the cluster, and is set up");
+            return Optional.of("not in the cluster yet, and will be set up");
         }
         if (StepId.DRAINS_ENDED.is(step) && StepId.DRAINS_PACED.isAmong(plan.steps())) {
             return Optional.empty(); // they are this plan's own
         }
         return (changes(step) && !step.open())
                         || plan.steps().stream().noneMatch(other -> changes(other) && !other.open())
-                ? Optional.of(step.reason().replaceFirst(Shown.BREAK + ".*", "; and more") + " (" + step.id() + ")")
+                ? Optional.of(step.reason().replaceFirst(Shown.BREAK + ".*", "; and more") + " (" + WorkText.topic(step) + ")")
                 : Optional.empty();
     }
 

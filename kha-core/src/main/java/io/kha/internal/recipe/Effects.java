@@ -219,11 +219,12 @@ final class Effects {
         }
         all.addAll(new NodeEffects(plan, hosts).highlights());
         if (endsPods()) {
-            all.add(effect("end pods", List.of(), "ends the pods that are listed below"));
+            all.add(effect("end pods", List.of(), "terminates the pods that are listed below"));
         }
-        return all.isEmpty()
-                ? List.of(effect("none", List.of(), "no drain, no reboot; all programs keep running"))
-                : all;
+        var none = hosts.runs(Fleet.API)
+                ? "no drain, no reboot; all components keep running"
+                : "no downtime, because these hosts do not run the cluster yet";
+        return all.isEmpty() ? List.of(effect("none", List.of(), none)) : all;
     }
 
     /** Whether pods end without a drain, as by a taint. */
@@ -260,7 +261,7 @@ final class Effects {
             case "wipe" -> "wipes " + hosts.counted(where, "host");
             case "reboot" -> "updates the packages of " + hosts.counted(where, "host") + " and reboots if needed";
             case "close" -> "closes the port " + objects + " in the firewall of " + hosts.counted(where, "host");
-            case "sysctl-back" -> "gives kernel settings their earlier values on " + hosts.counted(where, "host");
+            case "sysctl-back" -> "restores the earlier sysctl values on " + hosts.counted(where, "host");
             case "roll" -> "replaces the pods of " + objects + ", by a rolling update";
             case "roll-system" ->
                 "replaces the pods of kube-system, and any of flannel, Calico or Cilium, by a rolling update";
@@ -299,7 +300,7 @@ final class Effects {
             case APISERVER, "etcd" -> stays;
             case "kubelet", "containerd" -> endsPods() ? "" : "; pods keep running";
             case "keepalived" -> "; the VIP may move";
-            case "nginx" -> "; clients of the API connect again";
+            case "nginx" -> "; API clients have to reconnect";
             case "docker" -> "; its containers may restart";
             default -> "";
         };

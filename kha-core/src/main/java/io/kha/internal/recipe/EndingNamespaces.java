@@ -41,9 +41,9 @@ final class EndingNamespaces {
                         namespace -> Problem.warning(
                                 "add-on " + addon.name(),
                                 "the namespace " + ApiLists.name(namespace)
-                                        + " is Terminating, and the apply fails unless it is gone by then"
+                                        + " is Terminating, and the apply fails unless it is gone before the add-on is installed"
                                         + causes(namespace),
-                                "wait until it is gone; if it stays, repair or delete the APIService or the objects that its conditions name"))
+                                "wait until the namespace is gone; if it is stuck, fix or delete the APIService or the objects listed in its status.conditions"))
                 .toList();
     }
 

@@ -47,14 +47,17 @@ public final class Highlights {
                 plan, hosts, history.applied().map(History.Entry::absent).orElse(List.of()));
         var unfinished = history.newest().filter(entry -> !entry.ended()).stream()
                 .map(entry ->
-                        said("unfinished", named(entry) + " has not ended; this plan also has what that left to do"))
+                        said("unfinished", named(entry) + " is unfinished; this plan includes its remaining work"))
                 .toList();
         if (history.applied().isEmpty()) {
             if (refused) {
                 return List.of();
             }
+            if (history.newest().filter(entry -> entry.operation().equals("build")).isPresent()) {
+                return resumed(history, plan.fleet());
+            }
             var seen = seenOnHosts(plan, hosts);
-            var none = said("unrecorded", "no apply is recorded yet, so kha compares with the hosts alone");
+            var none = said("unrecorded", "no apply is recorded yet, so kha can only compare the definition with the hosts");
             return Lists.concat(
                     seen, unfinished.isEmpty() ? List.of(none) : unfinished, seen.isEmpty() ? drift.due() : List.of());
         }
@@ -68,7 +71,7 @@ public final class Highlights {
         var givenUp = givenUp(edits, history);
         all.addAll(givenUp.isEmpty() ? unfinished : givenUp);
         if (edits.isEmpty()) {
-            var secrets = form.needs().isEmpty() ? "" : "; its secrets and programs are not compared";
+            var secrets = form.needs().isEmpty() ? "" : "; secrets and binaries are not compared";
             all.add(said("unchanged", "the definition is unchanged since " + named(last) + secrets));
         } else {
             all.addAll(drift.secretFiles(edits));
@@ -77,12 +80,20 @@ public final class Highlights {
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
         } else if (!last.build().equals(Build.current())) {
             all.add(said(
-                    "kha", "that revision was applied by kha " + last.build() + "; this version may want other files"));
+                    "kha", "the last revision was applied by kha " + last.build() + "; this version may write different files"));
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
         } else {
             all.addAll(edits.isEmpty() ? drift.withoutEdits() : drift.beside(edits));
         }
         return all;
+    }
+
+    /** A host that an unfinished build has not reached is no edit. */
+    private static List<Highlight> resumed(History history, Fleet fleet) {
+        var first = history.entries().get(history.entries().size() - 1);
+        return Lists.concat(
+                List.of(said("unfinished", "continues the unfinished build of " + named(first))),
+                Edits.between(first.form(), NormalForm.of(fleet.cluster(), fleet.inventory())));
     }
 
     /** A definition also takes back what the last apply has changed before it failed. */
@@ -101,7 +112,7 @@ public final class Highlights {
 
     private static List<Highlight> undoing(History.Entry entry, Stream<Highlight> undone) {
         var texts = undone.map(edit -> "\"" + edit + "\"").toList();
-        var text = "this undoes " + named(entry) + (entry.ended() ? "" : ", which has not ended")
+        var text = "this undoes " + named(entry) + (entry.ended() ? "" : ", which is unfinished")
                 + (texts.size() == 1 ? ": its edit was " : ": its edits were ") + Lists.few(texts);
         return texts.isEmpty()
                 ? List.of()

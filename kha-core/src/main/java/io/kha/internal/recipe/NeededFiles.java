@@ -131,8 +131,8 @@ public final class NeededFiles {
                 .filter(machine -> released(machine).isEmpty())
                 .ifPresent(machine -> problems.add(Problem.error(
                         host.name(),
-                        "the host is " + machine + ", but kha downloads programs only for " + Artifacts.ARCHITECTURES,
-                        "name programs that were built for " + machine + " in the definition"))));
+                        "the host is " + machine + ", but kha downloads binaries only for " + Artifacts.ARCHITECTURES,
+                        "list binaries that were built for " + machine + " in the definition"))));
         return problems;
     }
 
@@ -150,11 +150,10 @@ public final class NeededFiles {
                 .collect(Collectors.joining(", "));
         return Problem.warning(
                 "downloads.digests",
-                "kha knows no digest of " + listed(files)
-                        + ", and relies on the site's checksum files, which show damage but not forgery",
+                "some downloads have no pinned digest. This affects " + Lists.few(files.stream().map(ReleaseFile::toString).toList()) + ". The site's checksum files detect corruption, but not tampering",
                 entries.isEmpty()
-                        ? "plan on real hosts to see the digests: simulated ones get stand-ins"
-                        : "check these digests, and add them to the definition: " + entries);
+                        ? "plan on real hosts to see the digests, because a simulation downloads nothing"
+                        : "verify these digests, then add them to the definition: `downloads: {digests: {" + entries + "}}`");
     }
 
     private static String listed(List<ReleaseFile> files) {

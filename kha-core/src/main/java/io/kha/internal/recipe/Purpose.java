@@ -15,14 +15,16 @@ import java.util.List;
 
 /** What a plan is for, unless it brings a running cluster to its definition. */
 final class Purpose {
-    static final List<Highlight> RENEWAL = said("renew", "renews certificates, and applies no edit of the definition");
+    static final List<Highlight> RENEWAL = said("renew", "renews certificates, and leaves changes in the definition for a later apply");
 
     private Purpose() {}
 
     static List<Highlight> of(Cluster cluster, List<PlannedStep> steps, PlanHosts hosts, boolean applies) {
         var stage = StepId.stage(steps);
         if (stage.isPresent()) {
-            return said("rotate", "rotates keys, stage " + work(stage.get()));
+            return Lists.concat(
+                    said("rotate", "rotates keys, stage " + work(stage.get())),
+                    said("rotate", "a rotation cannot be undone, except by restoring an earlier backup"));
         }
         if (Trait.DESTROYS_CLUSTER.isAmong(steps)) {
             return said("reset", "resets the whole cluster");
@@ -30,19 +32,19 @@ final class Purpose {
         if (StepId.RESET_HOST.isAmong(steps) || StepId.RESET_NODES.isAmong(steps)) {
             return said(
                     "reset",
-                    "takes hosts out of the cluster; the next apply joins those again that the definition names");
+                    "removes hosts from the cluster; the next apply rejoins any that are still defined");
         }
         if (StepId.RESTORE_UNDONE.isAmong(steps)) {
-            return said("restore", "undoes a restore: etcd gets back the data that it had before");
+            return said("restore", "undoes a restore: etcd returns to its data from before the restore");
         }
         if (StepId.RESTORE_GIVEN_UP.isAmong(steps)) {
-            return said("restore", "gives up a restore: etcd keeps its data");
+            return said("restore", "abandons an unfinished restore: etcd keeps its data");
         }
         if (StepId.RESTORE_SWAPPED.isAmong(steps)) {
             return said("restore", "restores the cluster from a backup");
         }
         if (Trait.ENDS_RESTORE.isAmong(steps)) {
-            return said("restore", "finishes a restore that was begun");
+            return said("restore", "finishes an interrupted restore");
         }
         if (StepId.ADOPT_NODE.isAmong(steps)) {
             return said("adopt", "adopts a running cluster, which kha maintains from now on");
@@ -52,9 +54,9 @@ final class Purpose {
 
     private static String work(Rotation stage) {
         return switch (stage) {
-            case TRUST_BOTH -> "1 of 3: makes new keys, which are trusted beside the old";
-            case ISSUE_NEW -> "2 of 3: replaces certificates and tokens with those of the new keys";
-            case DISTRUST_OLD -> "3 of 3: ends the trust in the old keys";
+            case TRUST_BOTH -> "1 of 3: creates new keys, and trusts both the old and the new ones";
+            case ISSUE_NEW -> "2 of 3: reissues certificates and tokens with the new keys";
+            case DISTRUST_OLD -> "3 of 3: stops trusting the old keys";
         };
     }
 
@@ -67,7 +69,7 @@ final class Purpose {
                 "builds a new cluster of Kubernetes " + cluster.kubernetes() + ", with " + cluster.runtime(),
                 counted(cluster.masters().size(), "master") + ", "
                         + counted(cluster.workers().size(), "worker") + ", " + etcd,
-                "the API at " + cluster.endpoint().hostPort() + "; the pods' network "
+                "API endpoint " + cluster.endpoint().hostPort() + ", pod network "
                         + cluster.network().podSubnet() + " ("
                         + network(cluster.network()) + ")"));
         var addons = cluster.addons().all().stream().map(Addon::name).toList();

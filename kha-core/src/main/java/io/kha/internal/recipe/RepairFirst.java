@@ -75,7 +75,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                                 "kubeadm",
                                 "a new master would lack " + path
                                         + ", which the control plane reads until the postponed settings are applied",
-                                "add the master with the control plane's files and audit policy as they were, and change them afterwards"));
+                                "add the master first, and change the control plane's files and audit policy in a later apply"));
     }
 
     /** A postponed step does not run its gates, and no other node may be drained before they have passed. */
@@ -91,7 +91,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                         .isEmpty()))
                 .map(host -> Problem.error(
                         host.name(),
-                        "the gates have not passed since this node's return, and the plan would drain another node without them",
+                        "the afterReturn gates have not passed for this node, and the plan would drain another node without waiting for them",
                         "finish the postponed work first, with all hosts in service"));
     }
 
@@ -201,7 +201,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
             } else if (!Pending.hasBegun(fleet) && VersionSkew.running(fleet).equals(Optional.of(stored))) {
                 plan.postpone(
                         upgrade,
-                        "the upgrade would stop the API while etcd has only two members, and before the upgrade a master can join only with Kubernetes "
+                        "the upgrade would stop the API while etcd has only two members. Until the upgrade, a master can join only with Kubernetes "
                                 + stored,
                         "apply the definition with " + Remedy.SET_VERSION.in(fleet, stored)
                                 + " first, and upgrade afterwards");

@@ -36,7 +36,7 @@ record RepairReview(Draft plan, Fleet fleet) {
         var cluster = fleet.cluster();
         var serving = Repairs.among(Where.mastersAndEtcd(cluster), cluster);
         if (!serving.isEmpty() && Trait.ENDS_RESTORE.isIn(plan.recipe())) {
-            return Optional.of(refusal("a restore needs all masters and members of etcd", serving));
+            return Optional.of(refusal("a restore needs all masters and etcd members", serving));
         }
         var members = cluster.etcdMembers();
         var out = Repairs.among(members, cluster);
@@ -46,7 +46,7 @@ record RepairReview(Draft plan, Fleet fleet) {
         if (2 * fleet.answering(members).size() <= members.size()) {
             return Optional.of(Problem.error(
                     WHERE,
-                    "too few other members of etcd answer for a quorum while these are out for repair: " + out,
+                    "etcd has too few reachable members for a quorum while these hosts are out for repair: " + out,
                     "bring back the members that do not answer, or remove a host that works from "
                             + Remedy.OUT_FOR_REPAIR.in(fleet)));
         }
@@ -71,7 +71,7 @@ record RepairReview(Draft plan, Fleet fleet) {
         if (beginning.isEmpty()) {
             return List.of(Problem.warning(
                     WHERE,
-                    "the Kubernetes API does not answer, so this plan drains no host for its repair",
+                    "the Kubernetes API does not answer, so this plan cannot drain the hosts that are out for repair",
                     "plan again after the apply, before you switch a host off"));
         }
         var drained = Repairs.toDrain(fleet);
@@ -80,7 +80,7 @@ record RepairReview(Draft plan, Fleet fleet) {
                     WHERE,
                     "this plan cannot drain " + drained,
                     "remove the host from " + Remedy.OUT_FOR_REPAIR.in(fleet)
-                            + " for this plan, and take it out in an ordinary apply afterwards"));
+                            + " for this plan, and list it there again for an ordinary apply afterwards"));
         }
         var problems = new ArrayList<Problem>();
         if (drained.size() > 1) {
@@ -91,8 +91,8 @@ record RepairReview(Draft plan, Fleet fleet) {
         } else if (!drained.isEmpty() && StepId.REPAIR_ENDED.isAmong(plan.steps())) {
             problems.add(Problem.error(
                     WHERE,
-                    drained.get(0) + " would be drained before these nodes take pods again: " + Repairs.ending(fleet),
-                    "end their repair first, and take " + drained.get(0) + " out in the next apply"));
+                    drained.get(0) + " would be drained before these nodes are uncordoned: " + Repairs.ending(fleet),
+                    "finish their repair first, and take " + drained.get(0) + " out for repair in the next apply"));
         }
         if (!drained.isEmpty()
                 && fleet.cluster().maintenance().beforeDrain().stream()
@@ -108,8 +108,8 @@ record RepairReview(Draft plan, Fleet fleet) {
                         host -> problems.add(
                                 Problem.warning(
                                         host.name(),
-                                        "the node is not Ready, so it is only cordoned. Kubernetes replaces its pods after five minutes, except those of StatefulSets",
-                                        "to move these too, make sure that the host is off, and delete them with `kubectl delete pod --force`")));
+                                        "the node is not Ready, so it is only cordoned. Kubernetes replaces its pods after five minutes, except StatefulSet pods",
+                                        "to move StatefulSet pods too, make sure that the host is powered off, and delete them with `kubectl delete pod --force`")));
         return problems;
     }
 }

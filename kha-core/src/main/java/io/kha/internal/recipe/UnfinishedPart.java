@@ -47,7 +47,7 @@ final class UnfinishedPart implements StatusPart {
             new Marked("upgrade", "is not in place everywhere", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
     private static final Marked RENEWAL = new Marked(
             "renewal",
-            "programs may still use their earlier certificates",
+            "components may still use their earlier certificates",
             List.of(KubeadmRenewed.UNFINISHED, NodeBack.AWAITED, ServingCertificate.UNREAD, RenewalRead.UNITS));
     private static final List<Marked> ALL = List.of(
             RENEWAL,
@@ -58,7 +58,7 @@ final class UnfinishedPart implements StatusPart {
                     Drains.ALL.stream().flatMap(DrainingStep::markers).toList()),
             new Marked(
                     "settings",
-                    "changed settings are not in force yet",
+                    "changed settings are not in effect yet",
                     Stream.concat(
                                     Stream.of(SettingGroup.values()).map(Unfinished::of),
                                     Stream.of(UnitProgram.values()).map(UnitsRestarted::marker))
@@ -121,7 +121,7 @@ final class UnfinishedPart implements StatusPart {
                 .newest()
                 .filter(last -> !last.ended())
                 .ifPresent(last -> status.unfinished(
-                        "apply", List.of(), Highlights.named(last) + " has not ended", VersionsCheck.remedy(fleet)));
+                        "apply", List.of(), Highlights.named(last) + " has not finished", VersionsCheck.remedy(fleet)));
     }
 
     /** The definition may have been reverted, and no control plane may have the new version yet. */

@@ -22,6 +22,11 @@ class EditsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {novel: {depth: 1}}                    | {novel: {depth: 2}}                      | novel depth 1 -> 2
+            {kubeadm: {kubelet: {maxPods: 200}}}   | {kubeadm: {kubelet: {maxPods: "200"}}}   | kubeadm kubelet maxPods 200 -> "200"
+            {}                                     | {a: {gates: [{command: test -d "/data"}]}} | a gates: + command: test -d "/data"
+            {}                                     | {a: {gates: [{command: "sync\\ntrue"}]}} | a gates: + command: sync...
+            {}                                     | {maintenance: {holdWorkers: true}}       | workers keep their current version for now
+            {maintenance: {holdWorkers: true}}     | {}                                       | workers follow the version of the control plane
             {novel: {depth: 1}}                    | {}                                       | novel: - depth=1 (back to its default)
             {maintenance: {snapshots: {every: 30m}}} | {}                                     | maintenance snapshots: - every=30m (this turns off maintenance.snapshots)
             {maintenance: {snapshots: {keep: 3}}}  | {maintenance: {snapshots: {}}}           | maintenance snapshots: - keep=3 (back to its default)

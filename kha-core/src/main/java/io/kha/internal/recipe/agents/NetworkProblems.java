@@ -75,9 +75,8 @@ public final class NetworkProblems {
                         .limit(1)
                         .map(host -> Problem.error(
                                 "network",
-                                "Cilium would give pods the addresses of " + pool + ", and so cut " + host.name()
-                                        + " off",
-                                "write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList; or give the network by its name, and kha sets it: "
+                                "Cilium would assign pod addresses from " + pool + ", which would make " + host.name() + " unreachable",
+                                "write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList; or select Cilium by name, so that kha sets this value: "
                                         + Remedy.NETWORK_CILIUM.in(cluster))));
     }
 
@@ -95,8 +94,8 @@ public final class NetworkProblems {
                 charts.stream()
                         .anyMatch(chart -> Known.orElse(
                                 () -> Pending.upgrade(fleet) && Releases.isOfAnotherVersion(chart, fleet), false)),
-                "Kubernetes is upgraded and all nodes are drained before the network gets its new version",
-                "if the new Kubernetes needs that version, apply it first, with the Kubernetes that runs");
+                "Kubernetes is upgraded and all nodes are drained before the CNI plugin is upgraded",
+                "if the new Kubernetes version needs the newer CNI plugin, upgrade the plugin first in a separate apply");
     }
 
     private Stream<Problem> absentHost() {
@@ -104,7 +103,7 @@ public final class NetworkProblems {
                 !fleet.cluster().hosts().stream().allMatch(fleet::answers)
                         && (steps.contains(StepId.NETWORK_MANIFEST.id())
                                 || addons.stream().anyMatch(this::isApplied)),
-                "while a host is absent, the network's pods are neither restarted for a changed ConfigMap nor waited for",
+                "while a host is absent, the CNI plugin's pods are neither restarted for a changed ConfigMap nor waited for",
                 "apply again when the host is back");
     }
 
@@ -114,8 +113,8 @@ public final class NetworkProblems {
                         !fleet.cluster().network().name().equals("none") && isApplied(addon) && isNetwork(addon))
                 .map(addon -> Problem.warning(
                         "add-on " + addon.name(),
-                        "it is a network for pods, and the definition has another under network; pods get the one whose configuration sorts first",
-                        "unless it is set up to run beside that one, drop it, or make it the network"));
+                        "this add-on is a second CNI plugin, in addition to the network setting. Pods use the plugin whose configuration file sorts first",
+                        "unless the two plugins are set up to run together, remove the add-on or move it to the network setting"));
     }
 
     private static boolean isNetwork(Addon addon) {
@@ -135,7 +134,7 @@ public final class NetworkProblems {
                                                         .map(Chart::values)
                                                         .toList())
                                         .find()),
-                "with OnDelete or wait: false, the former VIP goes before the network's pods have the new one",
-                "if they use the endpoint, first apply a definition without that setting");
+                "the former VIP is removed before the CNI plugin's pods use the new endpoint, because they have the update strategy OnDelete or kha is set not to wait for them",
+                "if these pods use the endpoint, first apply a definition with a rolling update and with wait set to true");
     }
 }

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 public final class NetworkReady extends NamedStep {
     private NetworkReady() {
-        super(StepId.NETWORK_READY, "the network's pods serve");
+        super(StepId.NETWORK_READY, "the CNI plugin's pods are ready");
     }
 
     /** The steps that follow once the network's objects are as defined. */
@@ -175,8 +175,8 @@ public final class NetworkReady extends NamedStep {
                     .flatMap(wait -> NetworkWorkloads.lacking(wait, workloads(wait, fleet)).stream())
                     .map(line -> error(
                             "",
-                            "the pods' network does not serve: " + line,
-                            stalled + "apply the cluster; if that does not help, run `kubectl -n "
+                            "the pod network is not ready: " + line,
+                            stalled + "apply the definition; if that does not help, run `kubectl -n "
                                     + line.replaceFirst("(?s)/.*", "") + " get pods,events`"))
                     .toList();
         }

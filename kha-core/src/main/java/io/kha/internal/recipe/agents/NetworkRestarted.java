@@ -42,7 +42,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
     private static final String STAMP = "io.kha/settings-of";
 
     public NetworkRestarted() {
-        super(StepId.NETWORK_RESTARTED, "the network's pods run with its present settings", List.of(ApiLists.NODES));
+        super(StepId.NETWORK_RESTARTED, "the CNI plugin's pods run with the current settings", List.of(ApiLists.NODES));
     }
 
     @Override

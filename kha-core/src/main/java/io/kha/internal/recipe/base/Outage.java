@@ -7,19 +7,19 @@ import io.kha.internal.remedy.Remedy;
 /** What a step does to the cluster's users, with the plan's warning. Warnings come in this order. */
 public enum Outage {
     RESTORE(
-            "this plan stops the API, and takes back every change since the backup",
-            "switch off all former hosts of the cluster that the definition does not name"),
+            "this plan stops the API, and reverts every change since the backup",
+            "power off all former hosts of the cluster that are not in the definition"),
     /** In place of that where no master has an apiserver. */
-    RESTORE_WITHOUT_API("this plan takes back every change since the backup", RESTORE.remedy),
-    UNDO("this plan stops the API while etcd gets its former data back", "choose the time of the apply"),
+    RESTORE_WITHOUT_API("this plan reverts every change since the backup", RESTORE.remedy),
+    UNDO("this plan stops the API while etcd returns to its data from before the restore", "apply in a maintenance window"),
     PODS_READDRESSED(
-            "pods whose addresses are newer than the restored data restart, because Calico forgets them: on all nodes at once, regardless of PodDisruptionBudgets; those with restartPolicy Never fail for good",
-            "choose the time of the apply, and afterwards reboot the nodes that this plan leaves out"),
+            "pods whose addresses are newer than the restored data restart, because Calico has no record of them. This happens on all nodes at once and ignores PodDisruptionBudgets. Pods with restartPolicy Never fail permanently",
+            "apply in a maintenance window, and afterwards reboot the nodes that this plan leaves out"),
     RESET(
             "this plan destroys the cluster and all its data",
-            "check that the definition names all hosts; others are not reset"),
+            "check that the definition lists all hosts, because other hosts are not reset"),
     PODS_ENDED(
-            "pods end without an eviction, because kha drains nodes from Kubernetes 1.15 on",
+            "pods are stopped without an eviction, because kha needs Kubernetes 1.15 or later to drain nodes",
             "run `kubectl drain` before the apply"),
     /** Felt only if no other node takes the pods: each has a taint that the host has not. */
     EVICTION(
@@ -27,26 +27,26 @@ public enum Outage {
             "add a worker first, or accept that these pods do not run meanwhile"),
     ENDPOINT_MOVED(
             "clients and nodes outside of the definition keep the former endpoint",
-            "give them the new address; a former VIP ends with this plan"),
+            "give them the new address, because this plan removes any former VIP"),
     WORKLOADS_RESTARTED(
-            "this plan restarts every Deployment, StatefulSet and DaemonSet whose pods have a token",
-            "choose the time of the apply; the annotation io.kha/reloads-credentials=true spares a pod"),
+            "this plan restarts every Deployment, StatefulSet and DaemonSet whose pods mount a service account token",
+            "apply in a maintenance window; to exempt a pod, annotate it with io.kha/reloads-credentials=true"),
     NEW_SIGNER(
-            "clients elsewhere that trust only an old authority lose their connection",
-            "give them both authorities first; %s has those of the API"),
+            "external clients that trust only the old CA lose their connection",
+            "first give them the old and the new CA. The kubeconfig from %s contains both"),
     OLD_KEYS_DISTRUSTED(
-            "certificates and tokens that the old keys have signed end with this plan",
-            "give clients elsewhere new kubeconfigs first, from %s"),
+            "certificates and tokens signed with the old keys stop working",
+            "give external clients new kubeconfigs first, from %s"),
     /** Felt only if the host has the only apiserver. */
-    APISERVER_RESTART("the API is away while the only apiserver restarts", "choose the time of the apply"),
+    APISERVER_RESTART("the API is unavailable while the only apiserver restarts", "apply in a maintenance window"),
     /** Felt only if the other members are no quorum. */
     ETCD_RESTART(
-            "the API is away while a member of etcd restarts, because the others are too few for a quorum",
-            "choose the time of the apply"),
+            "the API is unavailable while an etcd member restarts, because the others are too few for a quorum",
+            "apply in a maintenance window"),
     /** Felt only if the other members are no quorum. */
     ETCD_DEFRAGMENTED(
-            "the API waits while a member of etcd is defragmented, because the others are too few for a quorum",
-            "choose the time of the apply");
+            "API requests wait while an etcd member is defragmented, because the others are too few for a quorum",
+            "apply in a maintenance window");
 
     private final String what;
     private final String remedy;

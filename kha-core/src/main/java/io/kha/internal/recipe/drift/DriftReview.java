@@ -69,7 +69,7 @@ public final class DriftReview {
                                     it -> Problem.warning(
                                             host,
                                             it.sentence() + ", and this plan overwrites it",
-                                            "if you need what the diff removes, put it into the definition or a drop-in of your own first")),
+                                            "to keep the lines that the plan's diff removes, first move them into the definition or a separate drop-in file")),
                     Known.orElse(() -> lasting(seen, plan.fleet()), List.<Drift>of()).stream()
                             .map(it -> Problem.warning(host, it.sentence(), it.remedy())));
         });

@@ -97,7 +97,7 @@ public record DrainGates(Unfinished marker) {
                 .map(job -> Problem.error(
                         "maintenance",
                         "the cluster lacks the namespace of the gate's Job " + job.title(),
-                        "correct the Job, or create the namespace first: add-ons come after the drains"))
+                        "correct the Job, or create the namespace first: add-ons are installed after the drains"))
                 .toList();
     }
 
@@ -110,8 +110,8 @@ public record DrainGates(Unfinished marker) {
                 .findFirst()
                 .map(call -> Decision.refused(
                         call.setting(),
-                        call.gate() + " is a gate in Java, of which this definition has only the name",
-                        "apply with the program that has the code, or remove the gate"))
+                        call.gate() + " is a gate in Java, and a definition file cannot contain its code",
+                        "apply with the Java application that defines the gate, or remove the gate"))
                 .orElseGet(() -> Decision.of(reason, ops));
     }
 }

@@ -40,13 +40,13 @@ public final class DrainsEnded extends FixedReadsStep implements MaintenanceStep
         var ops = new ArrayList<>(missing.waits());
         ops.addAll(removals(Stream.concat(
                 noted.stream().map(ApiLists::name), due.apply(fleet).stream().map(Host::name))));
-        return Decision.of(missing.reason("drains have not ended"), ops);
+        return Decision.of(missing.reason("drains have not finished"), ops);
     }
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         return Decision.of(
-                "drains have not ended",
+                "drains have not finished",
                 removals(due.apply(PlannedFleet.advisory(fleet)).stream().map(Host::name)));
     }
 

@@ -28,7 +28,7 @@ final class Forecast {
     private static final String WHERE = "drain";
     private static final int IN_FULL = 20;
     private static final String APPLY_FIRST =
-            ". If that takes a change of the definition, apply it first, without the change that drains";
+            ". If this needs a change in the definition, apply that change by itself first";
 
     private final Cluster cluster;
     private final PlannedDrains drains;
@@ -84,18 +84,11 @@ final class Forecast {
     }
 
     List<Problem> problems(List<JsonNode> budgets, List<JsonNode> services) {
-        var problems = Lists.concat(
-                shortened("PodDisruptionBudgets that hold up a drain", blocking(budgets)),
+        var blocking = blocking(budgets); // also finds the guarded pods
+        return Lists.concat( // the most harmful first
+                shortened("Services that are left without a pod", emptied(services)),
                 shortened("workloads whose pods fit on no other node", pending()),
-                shortened("Services that are left without a pod", emptied(services)));
-        return problems.isEmpty()
-                ? problems
-                : Lists.with(
-                        problems,
-                        Problem.warning(
-                                WHERE,
-                                "the forecast takes the pods as they are now and one node at a time; it does not consider topology spread, affinity to other pods, host ports, preemption, quotas or autoscalers",
-                                "check these yourself if your pods depend on them"));
+                shortened("PodDisruptionBudgets that block a drain", blocking));
     }
 
     /** Errors first. Of many problems, the later ones are only named. */
@@ -108,7 +101,7 @@ final class Forecast {
         return rest.isEmpty()
                 ? first
                 : Lists.with(
-                        first, Problem.warning(WHERE, "further " + kind + ": " + rest, "treat them like those above"));
+                        first, Problem.warning(WHERE, "further " + kind + ": " + rest, "fix the problems above first, then plan again to see the details of these"));
     }
 
     private boolean isEvicted(Pod pod) {
@@ -144,8 +137,8 @@ final class Forecast {
                             List.of(pod),
                             !resolvable.contains(other),
                             other + " selects pods of " + pod.workload()
-                                    + " too, and Kubernetes evicts no pod that has two budgets",
-                            "delete one of the two, or change its selector"));
+                                    + " too, and Kubernetes cannot evict a pod that has two PDBs",
+                            "delete one of the two PDBs, or change its selector"));
                 }
             }
             own.stream()
@@ -176,16 +169,16 @@ final class Forecast {
         int now = budget.at("/status/disruptionsAllowed").asInt();
         var kubectl = "`kubectl -n " + Budgets.namespace(budget) + " edit pdb " + ApiLists.name(budget) + "`";
         var relax = evicted.stream().allMatch(pod -> pod.ready)
-                ? "let the budget allow more: "
+                ? "let the PDB allow more disruptions: "
                 : cluster.kubernetes().minor() < 27
-                        ? "delete those that are not ready, or change the budget: "
-                        : "give the budget `unhealthyPodEvictionPolicy: AlwaysAllow`: ";
+                        ? "delete the pods that are not ready, or change the PDB: "
+                        : "give the PDB `unhealthyPodEvictionPolicy: AlwaysAllow`: ";
         if (expected > 0 && most <= 0) {
             return Optional.of(blocks(
                     budget,
                     evicted,
                     true,
-                    "it never allows an eviction",
+                    "the PDB never allows an eviction",
                     "give the application more replicas, or " + Remedy.ALLOW_EVICTION.in(cluster) + ": " + kubectl));
         }
         var lost = evicted.stream()
@@ -201,10 +194,10 @@ final class Forecast {
                     budget,
                     evicted,
                     certain,
-                    "it lets " + (certain ? most : now) + " of its " + evicted.size() + " pods there go, and "
+                    "the PDB lets " + (certain ? most : now) + " of its " + evicted.size() + " pods there be evicted, and "
                             + lost.size() + " cannot run elsewhere: "
                             + obstacle(lost.get(0)).words(),
-                    "give the pods another node; or accept that they are down, and let the budget allow that until the apply has ended: "
+                    "add a node that can run the pods; or accept their downtime, and relax the PDB until the apply has finished: "
                             + kubectl));
         }
         return now > 0
@@ -213,8 +206,8 @@ final class Forecast {
                         budget,
                         evicted,
                         false,
-                        "it allows no eviction now, with " + healthy + " of " + expected + " pods healthy",
-                        "get its pods ready before the apply, or " + relax + kubectl));
+                        "the PDB allows no eviction now, with " + healthy + " of " + expected + " pods healthy",
+                        "make these pods ready before the apply, or " + relax + kubectl));
     }
 
     private Obstacle obstacle(Pod pod) {
@@ -235,13 +228,13 @@ final class Forecast {
                 ? Problem.error(
                         WHERE,
                         what,
-                        remedy + APPLY_FIRST + ". If an operator resolves it during the drain, accept it: "
+                        remedy + APPLY_FIRST + "; if a Kubernetes operator moves these pods during the drain, accept the PDB: "
                                 + Remedy.ACCEPT_PDBS.in(cluster, Lists.with(accepted, name)))
                 : Problem.warning(
                         WHERE,
                         what,
                         accepted.contains(name)
-                                ? "it is accepted, so the drain waits for its operator; if that times out, " + remedy
+                                ? "the PDB is accepted, so the drain waits for a Kubernetes operator to move the pods; if that times out, " + remedy
                                 : remedy);
     }
 
@@ -257,9 +250,9 @@ final class Forecast {
                                     + Lists.few(nodes(own)) + (own.size() == 1 ? " fits" : " fit")
                                     + " on no other node: "
                                     + obstacle(own.get(0)).words(),
-                            "give such pods another node first, or "
+                            "first add a node that can run these pods, or "
                                     + (goes
-                                            ? "scale the workload down: they stay Pending, and the apply may stop to wait for them"
+                                            ? "scale the workload down. Otherwise they stay Pending, and the apply may stop to wait for them"
                                             : "accept that they are Pending until their node is back")));
         });
         return problems;
@@ -286,7 +279,7 @@ final class Forecast {
                                                 WHERE,
                                                 "the Service " + name + " is left without a ready pod by the drain of "
                                                         + when,
-                                                "run its pods on two nodes with a PodDisruptionBudget, or choose the time of the apply")));
+                                                "run the pods on two nodes with a PodDisruptionBudget, or apply in a maintenance window")));
             }
         }
         return problems;
@@ -297,11 +290,11 @@ final class Forecast {
         var nodes = nodes(own);
         if (nodes.size() == 1) {
             return Optional.of(
-                    nodes.get(0) + (own.size() == 1 ? ", which has its only one" : ", which has all of them"));
+                    nodes.get(0) + (own.size() == 1 ? ", which runs its only pod" : ", which runs all its pods"));
         }
         if (own.stream()
                 .allMatch(pod -> pod.isBare() || (drains.going().contains(pod.node) && unplaced.containsKey(pod)))) {
-            return Optional.of(Lists.few(nodes) + ", because none of its pods comes back");
+            return Optional.of(Lists.few(nodes) + ", because none of its pods can start again");
         }
         var gather = nodes.size() == 2
                 && !drains.changedFirst().contains(nodes.get(0))
@@ -309,7 +302,7 @@ final class Forecast {
                         .filter(pod -> pod.node.equals(nodes.get(0)))
                         .allMatch(pod -> !unplaced.containsKey(pod) && nodes.containsAll(others.open(pod)));
         return gather
-                ? Optional.of(nodes.get(1) + ", where all its pods gather after the drain of " + nodes.get(0))
+                ? Optional.of(nodes.get(1) + ", which runs all its pods after the drain of " + nodes.get(0))
                 : Optional.empty();
     }
 

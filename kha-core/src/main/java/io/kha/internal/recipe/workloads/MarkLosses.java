@@ -41,7 +41,7 @@ public record MarkLosses(Host host, JsonNode before, JsonNode after, List<Taint>
                                 host.name(),
                                 ObjectConditions.name(pod),
                                 step,
-                                "the node's labels no longer fit the pod's nodeSelector or affinity, so the pod ends when the kubelet restarts, at the latest"));
+                                "the node's labels no longer match the pod's nodeSelector or affinity, so the pod is terminated when the kubelet restarts, at the latest"));
             }
         }
         losses.addAll(Workloads.deleted(step, host, evicted));
@@ -55,7 +55,7 @@ public record MarkLosses(Host host, JsonNode before, JsonNode after, List<Taint>
                         host.name(),
                         volume.name(),
                         step,
-                        "the node's labels no longer fit the volume's affinity, so no new pod reaches the data that the claim "
+                        "the node's labels no longer match the PV's node affinity, so no new pod reaches the data that the PVC "
                                 + volume.claim() + " has in " + volume.path()));
             }
         }

@@ -126,7 +126,7 @@ final class OtherNodes {
         } else if (left.selected().stream().noneMatch(other)) {
             words = claims.isEmpty()
                     ? "no other node matches the nodeSelector and node affinity"
-                    : "no other suitable node reaches the volume of the claim " + Lists.few(claims);
+                    : "no other suitable node reaches the volume of the PVC " + Lists.few(claims);
         } else if (left.tolerated().stream().noneMatch(other)) {
             words = "the other suitable nodes in service have taints that are not tolerated";
         } else if (certain) {
@@ -136,7 +136,7 @@ final class OtherNodes {
         } else if (left.open().stream().noneMatch(apart)) {
             words = "pod anti-affinity rules out the other suitable nodes";
         } else {
-            words = "as full as they are now, the other suitable nodes lack "
+            words = "at their current load, the other suitable nodes lack "
                     + left.now().lacking(pod, apart);
         }
         return Optional.of(new Obstacle(words, certain));

@@ -91,7 +91,7 @@ public record PlannedDrains(
             }
             return List.of(Problem.warning(
                     "drain",
-                    "the plan has no forecast of its drains: " + u.getMessage(),
+                    "kha cannot predict how the drains affect workloads: " + u.getMessage(),
                     "plan again, or look at `kubectl get pdb -A` before the apply"));
         }
     }

@@ -76,7 +76,7 @@ public final class Webhooks {
                                                                                 .asText() + " of "
                                                                         + ApiLists.name(configuration)
                                                                         + " has to admit them, and " + trouble,
-                                                                "before the apply, get ready pods of the webhook on two nodes, set its failurePolicy to Ignore, or delete it if it is left over"))));
+                                                                "before the apply, run ready pods of the webhook on two nodes, set its failurePolicy to Ignore, or delete it if it is no longer used"))));
             }
         }
         return warnings;

@@ -40,7 +40,7 @@ class ForecastTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             1     | "" | "" | false |
             2001m | "" | "" | true  | has enough cpu
-            1001m | "" | "" | false | as full as they are now, the other suitable nodes lack
+            1001m | "" | "" | false | at their current load, the other suitable nodes lack
             1 | nodeSelector: {host: 'a'} | "" | true | matches the nodeSelector
             1 | nodeSelector: {host: 'a'}, schedulerName: 'own' | "" | false | may block
             1 | nodeSelector: {host: 'a'}, tolerations: [{operator: 'Exists'}] | "" | false |
@@ -79,7 +79,7 @@ class ForecastTest {
         given.pod("db", "a", "0", given.volume("data", "a"));
         List.of("a", "b").forEach(node -> given.pod("web", node, "0", GivenWorkloads.APART.formatted("web")));
         given.budget("web", 2, 2, 1);
-        says(forecast(), false, "the volume of the claim shop/data");
+        says(forecast(), false, "the volume of the PVC shop/data");
         says(forecast(), false, "anti-affinity");
         assertFalse(forecast().toString().contains("block"));
     }
@@ -123,7 +123,7 @@ class ForecastTest {
         given.cluster = given.cluster.with(c -> c.maintenance(m -> m.acceptPdbs(List.of("test/web"))));
         says(forecast(), true, "acceptPdbs(List.of(\"test/web\", \"shop/web\"))");
         given.cluster = given.cluster.with(c -> c.maintenance(m -> m.acceptPdbs(List.of("shop/web"))));
-        says(forecast(), false, "it is accepted");
+        says(forecast(), false, "the PDB is accepted");
     }
 
     @Test
@@ -153,7 +153,7 @@ class ForecastTest {
         var second = given.budget("all", 2, 2, 0).putObject("spec");
         says(forecast(), false, null);
         second.putObject("selector");
-        says(forecast(), true, "two budgets");
+        says(forecast(), true, "two PDBs");
     }
 
     @Test
@@ -176,10 +176,10 @@ class ForecastTest {
     void aServiceNeedsABudgetOrAThirdNode() {
         given.service("web");
         given.pod("web", "a", "1", "");
-        says(forecast(), false, "which has its only one");
+        says(forecast(), false, "which runs its only pod");
         given.pod("web", "b", "1", "");
         says(forecast(), false, null);
-        says(given.forecast(List.of("a", "b"), List.of()), false, "b, where all its pods gather after the drain of a");
+        says(given.forecast(List.of("a", "b"), List.of()), false, "b, which runs all its pods after the drain of a");
         given.budget("web", 2, 2, 1);
         says(given.forecast(List.of("a", "b"), List.of()), false, null);
     }

@@ -1,0 +1,110 @@
+package io.kha.internal.document;
+
+import io.kha.PlannedStep;
+import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What a plan's steps work on, in words instead of ids. */
+public final class WorkText {
+
+    private static final Set<String> WAITS = Set.of("await", "condition");
+
+    private WorkText() {}
+
+    /** A line for each set of hosts. Steps that only wait are left out, unless the plan has no others. */
+    public static String of(List<PlannedStep> steps) {
+        var changing = steps.stream()
+                .filter(step -> step.ops().stream().anyMatch(op -> !WAITS.contains(op.kind())))
+                .toList();
+        var topics = Lists.grouped(changing.isEmpty() ? steps : changing, WorkText::topic);
+        var lines = new ArrayList<String>();
+        Lists.grouped(List.copyOf(topics.entrySet()), it -> hosts(it.getValue())).forEach((hosts, alike) -> {
+            var line = new StringBuilder(hosts.size() == 1 && !hosts.contains(Fleet.API.name())
+                    ? hosts.iterator().next()
+                    : places(alike.get(0).getValue())).append(':');
+            for (var topic : alike) {
+                if (line.length() + topic.getKey().length() + 2 > HighlightsText.WIDTH) {
+                    lines.add(line.toString());
+                    line = new StringBuilder(" ");
+                }
+                line.append(' ').append(topic.getKey()).append(',');
+            }
+            lines.add(line.substring(0, line.length() - 1));
+        });
+        return lines.isEmpty() ? "" : HighlightsText.labelled(changing.isEmpty() ? "Awaits:" : "Work:", lines);
+    }
+
+    private static Set<String> hosts(Collection<PlannedStep> steps) {
+        return steps.stream().map(PlannedStep::host).collect(Collectors.toSet());
+    }
+
+    /** Such as "3 hosts and the API". */
+    public static String places(List<PlannedStep> steps) {
+        return places(hosts(steps));
+    }
+
+    static String places(Set<String> names) {
+        boolean api = names.contains(Fleet.API.name());
+        int count = names.size() - (api ? 1 : 0);
+        var hosts = count + (count == 1 ? " host" : " hosts");
+        return !api ? hosts : count == 0 ? "the API" : hosts + " and the API";
+    }
+
+    /** The subject of a step's group. A user's step, and one of a group that is not listed, has its title. */
+    public static String topic(PlannedStep step) {
+        return StepId.behind(step.id()).map(id -> topic(id, step)).orElse(step.title());
+    }
+
+    private static String topic(StepId id, PlannedStep step) {
+        return switch (id) {
+            case KUBEADM_INIT -> "kubeadm init";
+            case KUBEADM_JOIN, KUBEADM_JOIN_CONTROL_PLANE, KUBEADM_JOIN_STACKED -> "kubeadm join";
+            case KUBEADM_RENEWED, KUBEADM_EXPIRED, ETCD_RENEWED, BINARIES_CERTIFICATES -> "certificates";
+            case UPGRADE_HOST -> "package update";
+            case UPGRADE_IMAGES -> "images";
+            case UPGRADE_CONTAINERD, UPGRADE_RUNTIME -> "container runtime";
+            default -> ofGroup(id.id().split("/", -1)[0], step);
+        };
+    }
+
+    private static String ofGroup(String group, PlannedStep step) {
+        return switch (group) {
+            case "host", "system" -> "operating system";
+            case "runtime" -> "container runtime";
+            case "pki" -> "CAs and keys";
+            case "renew" -> "certificates";
+            case "stage", "rotation" -> "key rotation";
+            case "kubernetes" -> "Kubernetes binaries";
+            case "binaries", "control-plane" -> "Kubernetes components";
+            case "images" -> "images";
+            case "etcd", "stacked", "existing-etcd" -> "etcd";
+            case "snapshot", "backup" -> "etcd snapshot";
+            case "timer" -> "snapshot timer";
+            case "endpoint", "cluster-info" -> "API endpoint";
+            case "kubeadm", "node", "settings" -> "Kubernetes configuration";
+            case "kubelet" -> "kubelet";
+            case "kube-proxy" -> "kube-proxy";
+            case "network", "flannel" -> "pod network";
+            case "dns" -> "cluster DNS";
+            case "nodes", "drains", "repair", "cloud" -> "Node objects";
+            case "upgrade" -> "Kubernetes upgrade";
+            case "leaving" -> "host removal";
+            case "reset", "destroy" -> "reset";
+            case "restore" -> "restore";
+            case "adopt" -> "adoption";
+            case "hardening" -> "hardening";
+            case "encryption" -> "encryption at rest";
+            case "addons", "charts" -> "add-ons";
+            case "chart", "chart-objects", "chart-ready", "chart-rendered", "chart-repaired",
+                    "manifests", "manifests-kinds", "manifests-objects", "manifests-ready" ->
+                "add-on " + step.id().substring(step.id().indexOf('/') + 1);
+            default -> step.title();
+        };
+    }
+}
