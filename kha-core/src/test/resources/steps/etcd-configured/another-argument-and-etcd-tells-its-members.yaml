@@ -3,7 +3,7 @@ but: {m1: {commands: {'env ETCDCTL_API=3 /usr/bin/etcdctl --endpoints=https://12
 expect:
   change: the member runs with another configuration
   ops:
-    - wait until the other members of etcd are healthy
+    - wait until the other etcd members are healthy
     - mkdir /var/lib/etcd 0700
     - write /etc/systemd/system/kha-etcd.service 0644
     - "systemd: reload kha-etcd.service"

@@ -3,7 +3,7 @@ but: {m1: {units: {kha-etcd.service: config=0123456789abcdef}}}
 expect:
   change: the member runs with another configuration
   ops:
-    - wait until the other members of etcd are healthy
+    - wait until the other etcd members are healthy
     - wait until all members in etcd's member list are healthy
     - mkdir /var/lib/etcd 0700
     - "systemd: reload kha-etcd.service"

@@ -4,7 +4,7 @@ cluster: {renew-before: 90}
 expect:
   change: the certificate expires in 65 days
   ops:
-    - wait until the other members of etcd are healthy
+    - wait until the other etcd members are healthy
     - wait until all members in etcd's member list are healthy
     - remove /etc/kubernetes/pki/etcd/server.crt
     - write /etc/kubernetes/pki/etcd/server.key 0600

@@ -101,7 +101,7 @@ class KeptHostsTest {
         kha(2, "plan --simulated", "are gone now");
         kha(2, "plan --simulated-in ./other", "builds a new cluster");
         kha(1, "plan --simulated-in ./other --simulated", "one of the two");
-        kha(1, "plan --simulated-in ./cluster.yaml", "need a folder");
+        kha(1, "plan --simulated-in ./cluster.yaml", "need a directory");
         define(ONE_MASTER.replace("prod", "staging"));
         kha(1, "plan", "\"prod\"");
         define(ONE_MASTER.replace("prod", "staging").replace("10.0.0.", "10.0.1."));
@@ -333,7 +333,7 @@ class KeptHostsTest {
     private void isRefused(String why) throws IOException {
         var before = Files.readAllBytes(folder.resolve(FILE));
         var said = assertThrows(KhaException.class, this::fleet).getMessage();
-        assertTrue(said.contains(why) && said.contains("no promised format"), said);
+        assertTrue(said.contains(why) && said.contains("can change between kha builds"), said);
         assertArrayEquals(before, Files.readAllBytes(folder.resolve(FILE)));
     }
 }

@@ -167,7 +167,7 @@ class MeddledHostsTest extends OnTheLab {
             script.ssh(MASTER, "! " + request);
             var found = verified("network/host-ports");
             says(found, "ERROR", WORKER, "8088/TCP", "delete pod web-");
-            ask(found.get(0).remedy().replaceFirst(".*kubectl ", ""));
+            ask(found.get(0).remedy().replaceFirst(".*`kubectl (.*)`", "$1"));
             await(MASTER, request);
             clean(defined(), "healthy with a new pod", Duration.ofMinutes(2));
         } finally {

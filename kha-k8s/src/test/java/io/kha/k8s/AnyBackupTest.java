@@ -173,7 +173,7 @@ class AnyBackupTest {
                 .findFirst()
                 .orElseThrow();
         var forward = kha.restore(define(c -> c.kubernetes(NEW)), present);
-        assertFalse(forward.problems().toString().matches("(?s).*(not tried|patch release).*"));
+        assertFalse(forward.problems().toString().matches("(?s).*(cannot test the download|patch version).*"));
         says(forward.problems(), "has rebuilt w2");
         restores(forward, "m1 m3 m4");
         assertTrue(fleet.ask("GET", MAPS + "/later", "", "").found());

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
-/** A mirror on loopback with every release of the projects. Its programs are a few bytes that end with their version and architecture. */
+/** A mirror on loopback with every release of the projects. Its binaries are a few bytes that end with their version and architecture. */
 final class ReleaseSite implements AutoCloseable {
     /** The paths that were asked for. */
     final List<String> asked = new CopyOnWriteArrayList<>();

@@ -11,7 +11,7 @@ final class TurnedAwayException extends TransportException {
                 Kind.UNREACHABLE,
                 host,
                 where
-                        + " closed the connection before sshd's greeting (the likely cause is too many connections at once, see MaxStartups in sshd_config, or earlier failed authentication, see PerSourcePenalties and wait a while)",
+                        + " closed the connection before sshd's greeting. The likely cause is too many connections at once (MaxStartups in sshd_config), or a temporary block after failed authentication (PerSourcePenalties)",
                 cause);
     }
 }

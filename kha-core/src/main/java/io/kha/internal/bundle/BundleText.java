@@ -18,7 +18,7 @@ public final class BundleText {
                 + index.architectures().stream().map(String::valueOf).collect(Collectors.joining(" and "))
                 + ". Unpacked, it has " + mebibytes(index.entries()) + " MiB.\n");
         for (var kind : Entry.Kind.values()) {
-            section(text, "Its " + kind + "s", index.names(kind));
+            section(text, kind == Entry.Kind.PROGRAM ? "Its binaries" : "Its " + kind + "s", index.names(kind));
         }
         section(text, "Images that were left out", index.leftOut());
         index.packages()

@@ -237,7 +237,7 @@ public final class DeepVerification {
     }
 
     private void remove(ProbeObjects objects) throws InterruptedException {
-        var remedy = "the next deep verification deletes them; or run: kubectl -n kube-system delete pod,service,networkpolicy -l " + ProbeObjects.LABEL;
+        var remedy = "the next deep verification deletes them; or run `kubectl -n kube-system delete pod,service,networkpolicy -l " + ProbeObjects.LABEL + "`";
         try {
             try {
                 objects.delete();

@@ -48,7 +48,7 @@ public final class HostNames {
                             || cluster.etcdMembers().contains(host))) {
                 throw new IllegalArgumentException(
                         host
-                                + " cannot be left out: only workers that are not etcd members can. If it is lost, keep it switched off, and delete it from the definition or put a fresh host in its place");
+                                + " cannot be left out: only workers that are not etcd members can. If it is lost, keep it switched off, and delete it from the definition or put a clean host in its place");
             }
         }
         return names;

@@ -121,7 +121,7 @@ final class ProbeFindings {
                     DNS,
                     node,
                     "a pod cannot look up the name of a new Service, so names outside the cluster were not tested",
-                    "check that pods can reach Services, and read the log of the DNS: kubectl -n kube-system logs -l k8s-app=kube-dns");
+                    "check that pods can reach Services, and read the DNS logs with `kubectl -n kube-system logs -l k8s-app=kube-dns`");
         } else if (ProbePod.found("upstream", output).contains("silent")) {
             withoutUpstream.add(node);
         }

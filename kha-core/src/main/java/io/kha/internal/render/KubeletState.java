@@ -48,9 +48,9 @@ public final class KubeletState {
                 ? Optional.empty()
                 : Optional.of(Decision.refused(
                         node.name(),
-                        "the definition changes a folder of the kubelet that a running node keeps, with its pods' volumes or its certificates: "
+                        "the definition changes a kubelet directory that holds a running node's pod volumes or certificates: "
                                 + String.join(", ", kept),
-                        "keep the flag as it was; only a host that joins anew can get another folder"));
+                        "keep the flag as it was, because the directory can change only when the host is reset and joins again"));
     }
 
     public static List<String> files(Cluster cluster) {

@@ -87,7 +87,7 @@ class BundleFileTest {
         assertEquals("""
                 The bundle %s is for Kubernetes 1.33.4 on amd64. Unpacked, it has 1 MiB.
 
-                Its programs:
+                Its binaries:
                   kubelet 1.33.4
 
                 Its images:
@@ -152,7 +152,7 @@ class BundleFileTest {
     void allDamagesAreNamed() throws IOException {
         zip("bundle.json", INDEX.json(), PROGRAM.path(), "a pr0gram", IMAGE.path(), "an image".repeat(100_000));
         refused(
-                "the program kubelet 1.33.4 for amd64 does not have the size",
+                "the binary kubelet 1.33.4 for amd64 does not have the size",
                 "the image example.org/shop:1 for amd64 does not have the size");
         zip("bundle.json", INDEX.json(), PROGRAM.path(), "a program", "../../outside", "");
         refused("\"../../outside\" is not in its list", "shop:1 for amd64 is listed, but missing");

@@ -209,7 +209,7 @@ class ImageCacheTest {
         refused(() -> cache(network).pull(name + "0", AMD64), "cannot pull " + name + "0", "the registry has no such image");
         refused(() -> cache(QUICK).pull(name, AMD64), "refuses access", "whether it needs credentials");
         var wrong = QUICK.login(URI.create("https://" + registry.name()), new RegistryLogin("me", Secret.of("no")));
-        refused(() -> cache(wrong).pull(name, AMD64), "refuses access", "and the login");
+        refused(() -> cache(wrong).pull(name, AMD64), "refuses access", "and the credentials");
         refused(() -> cache(Network.direct()).pull(name, AMD64), "the registry's certificate is not trusted");
         var image = new Manifest(Files.readAllBytes(registry.data(index.images().get("amd64"))));
         var layer = registry.data(image.layers().get(0));

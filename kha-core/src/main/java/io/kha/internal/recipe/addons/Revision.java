@@ -196,7 +196,7 @@ final class Revision {
         }
         var cell = new Cells.Cell<>(BASE + this, "the objects as they are", making -> Secret.of(patch.toString()));
         return patch(
-                "note what the failed revision " + number() + " of the release " + name() + " has left",
+                "record what the failed revision " + number() + " of the release " + name() + " has left",
                 fleet.cells().content(cell, Content::of),
                 fleet);
     }

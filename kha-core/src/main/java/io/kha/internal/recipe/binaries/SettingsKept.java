@@ -143,6 +143,6 @@ public final class SettingsKept extends NamedStep {
                         "the definition changes immutable settings of the node: " + String.join(", ", changed),
                         "keep these settings; or reset first, with " + Remedy.RESET_HOSTS.in(fleet)
                             + " to change a host's role, or with " + Remedy.RESET_CLUSTER.in(fleet)
-                            + " to change any other of them");
+                            + " to change any other immutable setting");
     }
 }

@@ -100,7 +100,7 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
             return Decision.satisfied();
         }
         var wait = new Op.Await(
-                "all members of etcd are healthy",
+                "all etcd members are healthy",
                 Awaiting.ETCD.by(healthy),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));

@@ -231,7 +231,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         var endpoints = String.join(",", others);
         var ops = new ArrayList<Op>();
         ops.add(await(
-                "the other members of etcd are healthy", EtcdHealth.of(etcdctl(endpoints, "endpoint", "health"))));
+                "the other etcd members are healthy", EtcdHealth.of(etcdctl(endpoints, "endpoint", "health"))));
         if (!membership(seen).known()) {
             ops.add(await(
                     "all members in etcd's member list are healthy",

@@ -64,7 +64,7 @@ public final class EtcdDataOurs extends NamedStep {
     private static Decision later(Fleet fleet) {
         return Decision.change(
                 "the master cannot query etcd until curl and the etcd credentials are installed",
-                EtcdAnswers.await("a member of etcd answers", fleet.cluster(), ""));
+                EtcdAnswers.await("an etcd member answers", fleet.cluster(), ""));
     }
 
     /** Judges the answers of at least one member. */

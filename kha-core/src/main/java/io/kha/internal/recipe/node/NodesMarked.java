@@ -114,7 +114,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
         var op = op(
                 host,
                 words.isEmpty()
-                        ? "note on " + host + " which labels and taints come from the definition"
+                        ? "record on " + host + " which labels and taints come from the definition"
                         : String.join("; ", words),
                 fleet.cells().content(patch, content -> content));
         if (restoring

@@ -70,7 +70,7 @@ public final class WorkersBehind {
         }
         if (has.minor() < KubeletSkew.oldest(running)) {
             return Optional.of(
-                    "the worker has missed an upgrade, and is too far behind to catch up. To replace it, "
+                    "the worker has missed an upgrade, and is too far behind to catch up. To join it again, "
                             + rejoin(host, cluster));
         }
         if (cluster.holdsVersion(host)) {

@@ -25,7 +25,7 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
         var file = folder.toAbsolutePath().resolve("simulated-hosts.json.gz");
         if (Files.exists(folder) && !Files.isDirectory(folder)) {
             throw ErrorCode.LOCAL_IO.exception(
-                    folder + " is a file, and simulated hosts need a folder: give another name");
+                    folder + " is a file, and simulated hosts need a directory: give another name");
         }
         try {
             return new FleetFile(
@@ -33,7 +33,7 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
                     Lock.ifFree(folder, "simulated-hosts.lock")
                             .orElseThrow(
                                     () -> ErrorCode.LOCKED.exception("another call is using the simulated hosts in "
-                                            + folder + ". Nothing was changed: try again when it has ended")));
+                                            + folder + ". Nothing was changed: try again when that call has finished")));
         } catch (IOException e) {
             throw unusable(file, e);
         }
@@ -60,8 +60,8 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
     void write(ObjectNode document) {
         var bytes = document.toString().getBytes(StandardCharsets.UTF_8);
         if (bytes.length > LIMIT) {
-            throw ErrorCode.UNSUPPORTED.exception("the simulated hosts take more than " + (LIMIT >> 20) + " MiB, so "
-                    + file + " stays as it was: simulate fewer hosts in one folder");
+            throw ErrorCode.UNSUPPORTED.exception("the simulated hosts need more than " + (LIMIT >> 20) + " MiB, so "
+                    + file + " was not updated: simulate fewer hosts in one directory");
         }
         try {
             NewFile.whole(
@@ -83,14 +83,14 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
     KhaException unreadable(String why, Exception cause) {
         return ErrorCode.INVALID_FILE.exception(
                 file + " " + why
-                        + ". Simulated hosts are kept in no promised format: delete this file to begin with bare hosts, or name another folder",
+                        + ". The file format of simulated hosts can change between kha builds. Delete this file to start with clean hosts, or name another directory",
                 cause);
     }
 
     private static KhaException unusable(Path file, IOException e) {
         return ErrorCode.LOCAL_IO.exception(
-                "cannot keep simulated hosts in " + file + " (" + e.getMessage()
-                        + "): name a folder that has room, and that this user may read and write",
+                "cannot save the simulated hosts in " + file + " (" + e.getMessage()
+                        + "): name a directory that has free space, and that this user may read and write",
                 e);
     }
 

@@ -128,7 +128,7 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
 
     /** How to install an add-on of kubeadm. Without the stored configuration it would get kubeadm's default subnets, endpoint and images. */
     static String installing(String addon) {
-        return "run on a master: kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >stored.yaml"
-                + " && kubeadm init phase addon " + addon + " --config stored.yaml";
+        return "on a master, run `kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >stored.yaml"
+                + " && kubeadm init phase addon " + addon + " --config stored.yaml`";
     }
 }

@@ -34,7 +34,7 @@ final class ControlPlanePods extends ApiCheck {
                     findings.error(
                             master.name(),
                             "pod " + name + " is not ready: " + Pods.trouble(pod.get()),
-                            "kubectl -n kube-system logs " + name);
+                            "run `kubectl -n kube-system logs " + name + "`");
                 }
             }
         }

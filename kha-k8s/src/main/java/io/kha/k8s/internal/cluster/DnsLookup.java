@@ -95,7 +95,7 @@ final class DnsLookup extends ApiCheck {
                                         + (cluster.serviceProxy().isKubeProxy()
                                                 ? "kube-proxy runs"
                                                 : "the network replaces kube-proxy")
-                                        + " on the node, and that the pod network connects the node with the DNS pods: kubectl -n kube-system get pod -o wide")));
+                                        + " on the node, and that the pod network connects the node with the DNS pods. To find these pods, run `kubectl -n kube-system get pod -o wide`")));
             }
         }
     }

@@ -40,7 +40,7 @@ final class DnsPods extends ApiCheck {
             findings.error(
                     "",
                     "no DNS pod is ready: pods cannot resolve names",
-                    "kubectl -n kube-system describe pod -l k8s-app=kube-dns");
+                    "run `kubectl -n kube-system describe pod -l k8s-app=kube-dns`");
         }
         var staying = new Pods(pods).staying();
         var crowded = staying.onlyNode();
@@ -50,9 +50,9 @@ final class DnsPods extends ApiCheck {
             findings.warning(
                     crowded.get(),
                     "all DNS pods are on this node: if the node fails, pods cannot resolve names",
-                    "kubectl -n kube-system delete pod "
+                    "run `kubectl -n kube-system delete pod "
                             + staying.on(crowded.get()).all().get(0).name()
-                            + "; Kubernetes starts another pod on another node");
+                            + "`, so that Kubernetes starts another pod on another node");
         }
         for (var pod : staying.all()) {
             if (!Pods.ready(pod)) {
@@ -60,7 +60,7 @@ final class DnsPods extends ApiCheck {
                 findings.warning(
                         pod.text("spec", "nodeName"),
                         "pod " + pod.name() + " is not ready: " + Pods.trouble(pod) + warnings.of(pod.name()),
-                        "kubectl -n kube-system describe pod " + pod.name());
+                        "run `kubectl -n kube-system describe pod " + pod.name() + "`");
             }
         }
     }

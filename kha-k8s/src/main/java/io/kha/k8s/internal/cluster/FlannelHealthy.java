@@ -49,7 +49,7 @@ final class FlannelHealthy extends ApiCheck {
                 daemonSet.get(),
                 new Pods(Doc.list(api, PODS)),
                 NodesAsDefined.withPods(api, fleet),
-                "kubectl -n kube-flannel describe pod",
+                "run `kubectl -n kube-flannel describe pod`",
                 findings);
         NodesAsDefined.nodes(api, fleet.cluster()).forEach((host, node) -> address(host, node, findings));
     }

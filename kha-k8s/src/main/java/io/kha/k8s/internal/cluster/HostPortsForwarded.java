@@ -51,7 +51,7 @@ final class HostPortsForwarded extends ApiCheck {
                             + String.join(", ", dead) + ", as after a firewall reload that flushes all rules",
                     pod.has("metadata", "annotations", RunningPods.HASH)
                             ? "move this static pod's manifest out of the manifests directory until the pod has stopped, then move it back"
-                            : "recreate the pod: kubectl -n " + namespace + " delete pod " + pod.name());
+                            : "recreate the pod with `kubectl -n " + namespace + " delete pod " + pod.name() + "`");
         }
     }
 

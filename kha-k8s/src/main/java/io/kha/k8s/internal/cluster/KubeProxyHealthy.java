@@ -63,7 +63,7 @@ final class KubeProxyHealthy extends ApiCheck {
                 NodesAsDefined.withPods(api, fleet).stream()
                         .filter(node -> !DaemonSets.isRestricted(daemonSet.get()) || having.contains(node.name()))
                         .toList(),
-                "kubectl -n kube-system describe pod -l k8s-app=kube-proxy",
+                "run `kubectl -n kube-system describe pod -l k8s-app=kube-proxy`",
                 findings);
     }
 }

@@ -59,7 +59,7 @@ final class NodesAsDefined extends ApiCheck {
                 findings.warning(
                         host.name(),
                         "the worker's node has the label of a master",
-                        "kubectl label node " + host + " " + String.join("- ", roles) + "-");
+                        "run `kubectl label node " + host + " " + String.join("- ", roles) + "-`");
             }
         });
         if (nodes.values().stream().anyMatch(node -> !node.text("metadata", "annotations", NodeRoles.READY_BEFORE)
@@ -80,11 +80,11 @@ final class NodesAsDefined extends ApiCheck {
             findings.warning(
                     node.name(),
                     "the master's node has no taint, so it accepts ordinary pods",
-                    "kubectl taint node " + node.name() + " "
+                    "run `kubectl taint node " + node.name() + " "
                             + NodeRoles.masterTaint(cluster.kubernetes())
-                            + ":NoSchedule; or if it is meant to, set mastersRunPods in the definition, or for this master alone: kubectl annotate node "
+                            + ":NoSchedule`; or, to allow pods on all masters, set mastersRunPods in the definition; or, to allow pods on this master only, run `kubectl annotate node "
                             + node.name() + " "
-                            + RUNS_PODS + "=true");
+                            + RUNS_PODS + "=true`");
         }
     }
 

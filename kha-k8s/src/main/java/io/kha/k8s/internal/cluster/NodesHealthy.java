@@ -66,7 +66,7 @@ final class NodesHealthy extends ApiCheck {
                         (!ApiRecipe.hasNetwork(cluster) && seen.contains("network not ready")
                                         ? "install a pod network, because the definition brings none; if one is installed, "
                                         : "")
-                                + "read the kubelet's log on the host: journalctl -u kubelet");
+                                + "read the kubelet's log on the host with `journalctl -u kubelet`");
             }
             for (var condition : pressure(node)) {
                 findings.error(
@@ -87,7 +87,7 @@ final class NodesHealthy extends ApiCheck {
                         host.name(),
                         "the node is cordoned, so it accepts no new pods",
                         repair(node).isEmpty()
-                                ? "kubectl uncordon " + host.name()
+                                ? "run `kubectl uncordon " + host.name() + "`"
                                 : "apply the cluster, which returns the repaired host to service");
             }
         }

@@ -42,7 +42,7 @@ class ChecksTest {
         assertEquals(
                 List.of(
                         "ERROR network/host-ports w1: the pod web/front has no NAT rule for its hostPort 80/TCP, as after a"
-                                + " firewall reload that flushes all rules: recreate the pod: kubectl -n web delete pod front"),
+                                + " firewall reload that flushes all rules: recreate the pod with `kubectl -n web delete pod front`"),
                 hostPorts(false, "btime 10 90"));
         assertEquals(List.of(), hostPorts(false, "tcp dport 80 dnat to 10.244.0.4:80\nbtime 10 90"));
         assertEquals(List.of(), hostPorts(true, "btime 10 90"));
@@ -147,9 +147,9 @@ class ChecksTest {
         assertEquals(
                 List.of(
                         "ERROR nodes/healthy m1: not Ready: Kubelet stopped posting node status.: read the"
-                                + " kubelet's log on the host: journalctl -u kubelet",
+                                + " kubelet's log on the host with `journalctl -u kubelet`",
                         "ERROR nodes/healthy m2: the node has Kubernetes 1.36.1, not 1.36.2: " + NodesReady.KEEP,
-                        "WARNING nodes/healthy m3: the node is cordoned, so it accepts no new pods: kubectl uncordon m3",
+                        "WARNING nodes/healthy m3: the node is cordoned, so it accepts no new pods: run `kubectl uncordon m3`",
                         "ERROR nodes/healthy w1: the host is not a node of the cluster: " + NodesReady.JOIN,
                         "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
                                 + " add them to the definition,"
@@ -181,8 +181,8 @@ class ChecksTest {
                         "ERROR control-plane/pods m2: no pod kube-scheduler-m2: check that"
                                 + " /etc/kubernetes/manifests/kube-scheduler.yaml exists, and read the kubelet's log",
                         "ERROR control-plane/pods m3: pod kube-apiserver-m3 is not ready: CrashLoopBackOff:"
-                                + " kubectl -n"
-                                + " kube-system logs kube-apiserver-m3"),
+                                + " run `kubectl -n"
+                                + " kube-system logs kube-apiserver-m3`"),
                 found(new ControlPlanePods(), given));
     }
 
@@ -257,9 +257,9 @@ class ChecksTest {
     void kubeProxyMissingOnANodeOrWithAnOldConfiguration() {
         var given = healthy().there(Pods.PATH, ApiDocs.pods(List.of("kube-proxy-w1")));
         assertEquals(
-                List.of("ERROR kube-proxy/healthy w1: no kube-proxy pod is ready on this node: kubectl -n"
+                List.of("ERROR kube-proxy/healthy w1: no kube-proxy pod is ready on this node: run `kubectl -n"
                         + " kube-system describe"
-                        + " pod -l k8s-app=kube-proxy"),
+                        + " pod -l k8s-app=kube-proxy`"),
                 found(new KubeProxyHealthy(), given));
         given.there(KubeProxyEndpoint.DAEMON_SET, ApiDocs.daemonSet(digest(KubeProxy.configMap(SERVER)), 3, 2));
         assertEquals(
@@ -279,9 +279,9 @@ class ChecksTest {
         var given = healthy().absent(KubeProxyEndpoint.CONFIG_MAP);
         assertEquals(
                 List.of(
-                        "WARNING kube-proxy/healthy: the cluster has no kube-proxy: if the network replaces it, set serviceProxy none in the definition; otherwise run on a master:"
-                                + " kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >stored.yaml"
-                                + " && kubeadm init phase addon kube-proxy --config stored.yaml"),
+                        "WARNING kube-proxy/healthy: the cluster has no kube-proxy: if the network replaces it, set serviceProxy none in the definition; otherwise on a master, run"
+                                + " `kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >stored.yaml"
+                                + " && kubeadm init phase addon kube-proxy --config stored.yaml`"),
                 found(new KubeProxyHealthy(), given));
     }
 
@@ -291,8 +291,8 @@ class ChecksTest {
                 List.of("WARNING dns/pods: the cluster has no DNS: " + ApiCheck.installing("coredns")),
                 found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1")))));
         assertEquals(
-                List.of("WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: kubectl -n kube-system"
-                        + " describe pod coredns-2"),
+                List.of("WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: run `kubectl -n kube-system"
+                        + " describe pod coredns-2`"),
                 found(
                         new DnsPods(),
                         healthy()
@@ -308,7 +308,7 @@ class ChecksTest {
         assertEquals(
                 List.of(
                         "WARNING dns/pods m1: all DNS pods are on this node: if the node fails, pods cannot"
-                                + " resolve names: kubectl -n kube-system delete pod coredns-1; Kubernetes starts another pod on another node"),
+                                + " resolve names: run `kubectl -n kube-system delete pod coredns-1`, so that Kubernetes starts another pod on another node"),
                 found);
         assertEquals(
                 List.of(),
@@ -321,12 +321,12 @@ class ChecksTest {
     @Test
     void noPodOfDnsIsReady() {
         var down = ApiDocs.pods(List.of("coredns-1"), ApiDocs.pod("coredns-2", "m2", "kube-dns", false));
-        var pod = "WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: kubectl -n kube-system"
-                + " describe pod coredns-2";
+        var pod = "WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: run `kubectl -n kube-system"
+                + " describe pod coredns-2`";
         assertEquals(
                 List.of(
-                        "ERROR dns/pods: no DNS pod is ready: pods cannot resolve names: kubectl -n kube-system"
-                                + " describe pod -l k8s-app=kube-dns",
+                        "ERROR dns/pods: no DNS pod is ready: pods cannot resolve names: run `kubectl -n kube-system"
+                                + " describe pod -l k8s-app=kube-dns`",
                         pod),
                 found(new DnsPods(), healthy().there(Pods.PATH, down)));
         var none = Examples.ha().with(c -> c.network(Cni.none("10.244.0.0/16")));
@@ -343,8 +343,8 @@ class ChecksTest {
         var found = found(new FlannelHealthy(), healthy().there(FlannelHealthy.PODS, one));
         assertEquals(3, found.size(), found::toString);
         assertEquals(
-                "ERROR flannel/healthy m2: no flannel pod is ready on this node: kubectl -n kube-flannel"
-                        + " describe pod",
+                "ERROR flannel/healthy m2: no flannel pod is ready on this node: run `kubectl -n kube-flannel"
+                        + " describe pod`",
                 found.get(0));
         assertEquals(
                 List.of("ERROR flannel/healthy: the cluster has no flannel: apply the cluster"),
@@ -501,7 +501,7 @@ class ChecksTest {
         assertEquals(
                 List.of("WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff"
                         + " (FailedCreatePodSandBox: no"
-                        + " subnet.env): kubectl -n kube-system describe pod coredns-2"),
+                        + " subnet.env): run `kubectl -n kube-system describe pod coredns-2`"),
                 found(new DnsPods(), given));
     }
 
