@@ -74,6 +74,7 @@ public final class Main {
             if (output.isJson()) {
                 line.setOut(new PrintWriter(text));
             }
+            Guesses.refuseLookalikes(line);
             int exit = line.execute(Guesses.asOptions(args));
             if (!text.toString().isEmpty()) {
                 terminal.err().print(text);
@@ -157,8 +158,8 @@ public final class Main {
         var command = e.getCommandLine();
         if (args.length == 0) {
             command.usage(command.getErr());
-        } else if (Guesses.answer(args[0]).isPresent()) {
-            command.getErr().println(terminal.shown(Guesses.answer(args[0]).orElseThrow()));
+        } else if (Guesses.answer(command, args).isPresent()) {
+            command.getErr().println(terminal.shown(Guesses.answer(command, args).orElseThrow()));
         } else {
             command.getErr().println("error[" + ErrorCode.INVALID_CALL + "]: " + e.getMessage());
             CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr());

@@ -109,10 +109,21 @@ public record InventoryHost(
         Map<String, String> kubespray() {
             var found = new TreeMap<String, String>();
             for (var name : Kubespray.VARIABLES) {
-                text(name.equals(Kubespray.PREFIX) ? "\\d{1,3}" : "\\S+", name)
-                        .ifPresent(text -> found.put(name, text));
+                var value = name.equals(Kubespray.UPSTREAM)
+                        ? addresses(name)
+                        : text(name.equals(Kubespray.PREFIX) ? "\\d{1,3}" : "\\S+", name);
+                value.ifPresent(text -> found.put(name, text));
             }
             return found;
+        }
+
+        /** Joins a list of addresses with commas. Empty unless all of them can be read. */
+        private Optional<String> addresses(String name) {
+            var all = given(name).stream()
+                    .flatMap(node -> Nodes.items(node, limits).stream())
+                    .flatMap(node -> text("[^\\s,]{1,60}", name, node).stream())
+                    .toList();
+            return all.isEmpty() || unreadable.contains(name) ? Optional.empty() : Optional.of(String.join(", ", all));
         }
 
         List<String> taints() {

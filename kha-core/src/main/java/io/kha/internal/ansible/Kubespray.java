@@ -20,18 +20,21 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts the version, subnets and network of kubespray's variables into a definition, as far as that stays valid. For one use. */
+/** Puts the version, networks, kube-proxy mode and DNS servers of kubespray's variables into a definition, as far as that stays valid. For one use. */
 public final class Kubespray {
     private static final String PLUGIN = "kube_network_plugin";
     private static final String PODS = "kube_pods_subnet";
     private static final String SERVICES = "kube_service_addresses";
     private static final String VERSION = "kube_version";
+    private static final String PROXY_MODE = "kube_proxy_mode";
+    private static final String STRICT_ARP = "kube_proxy_strict_arp";
+    static final String UPSTREAM = "upstream_dns_servers";
     static final String PREFIX = "kube_network_node_prefix";
     private static final List<String> DUAL_STACK = List.of("enable_dual_stack_networks", "ipv6_stack");
 
     /** Of two that do not fit each other, the earlier one is left out. */
     public static final List<String> VARIABLES = Lists.concat(
-            DUAL_STACK, List.of("calico_version", "cilium_version", PLUGIN, PREFIX, PODS, SERVICES, VERSION));
+            DUAL_STACK, List.of(UPSTREAM, STRICT_ARP, PROXY_MODE, "calico_version", "cilium_version", PLUGIN, PREFIX, PODS, SERVICES, VERSION));
 
     private final Map<String, String> taken = new LinkedHashMap<>();
     private final List<Problem> warnings = new ArrayList<>();
@@ -51,6 +54,9 @@ public final class Kubespray {
             } else if (values.stream().anyMatch(YesNo::isYes)) {
                 leaveOut(name, "kha takes only the first family of addresses", "add dualStack to the definition");
             }
+        }
+        if (!taken.getOrDefault(PROXY_MODE, "iptables").matches("iptables|ipvs|nftables")) {
+            leaveOut(PROXY_MODE, "kube-proxy has no such mode", "set the mode under kubeadm.kubeProxy in the definition");
         }
         var plugin = taken.getOrDefault(PLUGIN, "none");
         Stream.of(NetworkChart.values())
@@ -140,6 +146,13 @@ public final class Kubespray {
                 .filter(prefix -> prefix != network.nodePrefix())
                 .map(prefix -> network.nodePrefix(prefix))
                 .orElse(network));
+        Optional.ofNullable(values.get(UPSTREAM))
+                .ifPresent(servers -> cluster.dns(dns -> dns.upstream(servers.split(", ", -1))));
+        Optional.ofNullable(values.get(PROXY_MODE))
+                .ifPresent(mode -> cluster.kubeadm(kubeadm -> kubeadm.mergeKubeProxy(Map.of("mode", mode))));
+        if (YesNo.isYes(values.getOrDefault(STRICT_ARP, "false"))) {
+            cluster.kubeadm(kubeadm -> kubeadm.mergeKubeProxy(Map.of("ipvs", Map.of("strictARP", true))));
+        }
         Optional.ofNullable(values.get(SERVICES)).ifPresent(cluster::serviceSubnet);
         Optional.ofNullable(values.get(VERSION))
                 .ifPresent(version -> cluster.kubernetes(version.replaceFirst("^v", "")));

@@ -9,6 +9,7 @@ import io.kha.internal.model.Charts;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.releases.Architecture;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
@@ -166,7 +167,9 @@ final class AddonCheck implements Check {
                     "the cluster has a chart, but no Helm binary is given",
                     "download Helm for the masters from https://helm.sh, and name its file: "
                             + findings.syntax(Remedy.HELM)
-                            + "; or let kha download it: " + findings.syntax(Remedy.DOWNLOADS));
+                            + (draft.version().map(Artifacts::existFor).orElse(true)
+                                    ? "; or let kha download it: " + findings.syntax(Remedy.DOWNLOADS)
+                                    : ""));
         }
         helm.filter(path -> isArchive(path) || !Architecture.all(path).stream().allMatch(Files::isRegularFile))
                 .ifPresent(path -> findings.missing(

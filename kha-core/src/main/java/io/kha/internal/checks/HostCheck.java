@@ -187,7 +187,8 @@ final class HostCheck implements Check {
             findings.error(
                     second.where(),
                     Shown.plain(second.host().name()) + " is also a master",
-                    "define each host as either a master or a worker");
+                    "list the host only under masters. To run ordinary pods on the masters, set "
+                            + findings.syntax(Remedy.MASTERS_RUN_PODS));
         }
     }
 }

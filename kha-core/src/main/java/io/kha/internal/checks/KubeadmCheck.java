@@ -3,7 +3,6 @@ package io.kha.internal.checks;
 import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.KubeProxyFlags;
-import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
@@ -96,9 +95,7 @@ final class KubeadmCheck implements Check {
 
     static void kubelet(String where, Map<String, Object> fields, Findings findings) {
         tree(where, fields, findings);
-        fields.keySet().forEach(name -> KubeletFields.meantBy(name)
-                .ifPresent(field -> findings.warning(
-                        where + "." + name, "the kubelet has no field of this spelling", "write " + field)));
+        new KubeletFieldsCheck(findings).check(where, fields);
     }
 
     private static void certificatesDir(String folder, Draft draft, Findings findings) {

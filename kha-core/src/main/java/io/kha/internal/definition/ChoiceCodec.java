@@ -3,6 +3,7 @@ package io.kha.internal.definition;
 import io.kha.ErrorCode;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
+import io.kha.internal.util.Spelling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,7 +84,7 @@ final class ChoiceCodec<T> implements Codec<T> {
                     value,
                     String.join(" and ", meant.stream().map(Kind::name).toList()) + " exclude each other",
                     "keep one of them");
-        } else if (!UnknownKeys.nearOnes(given, names(), context)) {
+        } else if (!UnknownKeys.nearOnes(given, names(), context) && !UnknownKeys.foreignOnes(given, this, context)) {
             noKind(value, example, context);
         }
         return Optional.empty();
@@ -99,7 +100,7 @@ final class ChoiceCodec<T> implements Codec<T> {
                         .orElse(Meant.text(value))
                 : Meant.text(value);
         var meant =
-                UnknownKeys.nearest(text, words.keySet()).or(() -> named(text)).or(() -> correction.apply(text));
+                Spelling.nearest(text, words.keySet()).or(() -> named(text)).or(() -> correction.apply(text));
         context.error(
                 value,
                 "the key " + ValueNames.or(names()) + " is missing",
@@ -112,7 +113,7 @@ final class ChoiceCodec<T> implements Codec<T> {
 
     /** Returns the kind of this name with what it needs. The author has given no values, so they are left open. */
     private Optional<String> named(String text) {
-        return UnknownKeys.nearest(text, names()).map(name -> kinds.get(names().indexOf(name)).section().keys().stream()
+        return Spelling.nearest(text, names()).map(name -> kinds.get(names().indexOf(name)).section().keys().stream()
                 .filter(Key::required)
                 .map(key -> key.name() + ": ...")
                 .collect(Collectors.joining(", ", "{", "}")));

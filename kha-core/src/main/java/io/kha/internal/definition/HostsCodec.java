@@ -20,6 +20,9 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
     private static final String ADDRESS = "address";
     private static final String NAME = "name";
 
+    /** Enough for the 5,000 nodes that Kubernetes supports, even if each is listed again in a pool. */
+    private static final int MOST_ENTRIES = 12_000;
+
     @Override
     public Optional<List<Host>> read(Value value, String example, ReadContext context) {
         var entries = entries(value, example, context);
@@ -42,7 +45,20 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
         var items = new ArrayList<Value>();
         boolean whole = true;
         for (var item : given.items()) {
+            if (context.totals.exceeded) {
+                return Optional.empty();
+            }
             var hosts = expanded(item, context);
+            if (Math.max(context.totals.addresses, context.totals.names) > MOST_ENTRIES) {
+                context.error(
+                        item.position(),
+                        item.where(),
+                        "the definition lists more than " + MOST_ENTRIES + " hosts in all its lists and pools together",
+                        "list fewer hosts: Kubernetes supports at most " + HostRange.MOST + " nodes");
+                context.totals.exceeded = true;
+                context.stop();
+                return Optional.empty();
+            }
             if (hosts.size() > 1 && items.size() + hosts.size() > HostRange.MOST) {
                 context.error(item, "the list has more than " + HostRange.MOST + " hosts", "use shorter ranges");
                 whole = false;
@@ -119,6 +135,11 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
                     Shown.quoted(scalar.text()) + " " + e.getMessage(),
                     "write a range as in 10.0.0.[11:20] or w[01:20].example.org");
             return List.of();
+        }
+        if (isAddress) {
+            context.totals.addresses += texts.size();
+        } else {
+            context.totals.names += texts.size();
         }
         var bad = texts.stream()
                 .filter(text ->

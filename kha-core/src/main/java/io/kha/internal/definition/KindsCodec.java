@@ -42,6 +42,9 @@ record KindsCodec<T>(List<Kind<? extends T>> kinds) implements Codec<T> {
                     return Optional.of(kind.section().read(given, context));
                 }
             }
+            if (UnknownKeys.foreignOnes(given, this, context)) {
+                return Optional.empty();
+            }
         }
         context.error(
                 value,

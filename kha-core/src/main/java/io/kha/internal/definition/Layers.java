@@ -32,7 +32,7 @@ final class Layers {
     /** Throws a {@link KhaException} if the file cannot be read. */
     void add(Path file) {
         var real = real(file);
-        if (ended.contains(real)) {
+        if (ended.contains(real) || context.totals.exceeded) {
             return;
         }
         var given = GivenFile.read(file, LARGEST);
@@ -48,6 +48,7 @@ final class Layers {
             throw ErrorCode.INVALID_DEFINITION.exception(file + " would extend itself");
         }
         if (begun.size() > MOST) {
+            context.totals.exceeded = true;
             throw ErrorCode.INVALID_DEFINITION.exception("a definition can have at most " + MOST + " files");
         }
         add(new Layer(file), GivenText.of(given.bytes()));
@@ -55,6 +56,9 @@ final class Layers {
     }
 
     void add(Layer layer, String text) {
+        if (context.totals.exceeded) {
+            return;
+        }
         context.begin(layer);
         boolean outputs = TerraformOutput.is(text);
         var document = (outputs ? TerraformOutput.settings(text, context) : Optional.of(text))

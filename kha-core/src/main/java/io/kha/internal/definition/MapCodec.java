@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -42,6 +43,9 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
         var first = given instanceof Value.Items list && !list.items().isEmpty()
                 ? list.items().get(0)
                 : given;
+        if (first instanceof Value.Fields pair && pair.fields().keySet().equals(Set.of("name", "value"))) {
+            return "write a mapping such as {NAME: VALUE}, instead of kubeadm's list of items with name and value";
+        }
         var flag = FLAG.matcher(Meant.text(first));
         return "write each entry as "
                 + (flag.matches() ? flag.group(1) + ": \"" + flag.group(2) + "\"" : "name: value")

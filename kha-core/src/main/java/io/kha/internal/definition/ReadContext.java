@@ -44,6 +44,7 @@ final class ReadContext {
     final Sources sources;
     final Map<URI, GivenManifest> manifests = new HashMap<>(); // that are not to be downloaded
     final Purpose purpose;
+    final Totals totals = new Totals();
 
     /** The document from whose folder the history names the paths of all. */
     Layer top = Layer.TEXT;

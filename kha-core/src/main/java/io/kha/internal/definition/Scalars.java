@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.internal.util.Shown;
+import io.kha.internal.util.Spelling;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -83,7 +84,7 @@ final class Scalars {
                 Schema.of("enum", List.copyOf(words.keySet())),
                 (s, r) -> Optional.ofNullable(words.get(s.text())),
                 name::apply,
-                text -> UnknownKeys.nearest(text, words.keySet()));
+                text -> Spelling.nearest(text, words.keySet()));
     }
 
     /** Reads the words that are booleans in every version of YAML. */
@@ -159,6 +160,7 @@ final class Scalars {
             return correction
                     .apply(Meant.text(value))
                     .map(meant -> Meant.write(value, example, meant))
+                    .or(() -> ForeignKeys.ofValue(value))
                     .orElse(
                             Meant.declines(value)
                                     ? "remove the key to get the default, or write " + form

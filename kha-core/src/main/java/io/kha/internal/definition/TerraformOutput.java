@@ -9,12 +9,19 @@ import java.util.regex.Pattern;
 /** Takes the output named kha from what {@code output -json} of Terraform or OpenTofu prints. The others may be secret. */
 final class TerraformOutput {
     private static final Pattern START =
-            Pattern.compile("\\s*\\{\\s*\"(?!x-)[^\"]+\"\\s*:\\s*\\{\\s*\"(sensitive|deprecated)\"\\s*:");
+            Pattern.compile("\\s*\\{\\s*\"(?!x-)([^\"]+)\"\\s*:\\s*\\{\\s*\"(sensitive|deprecated|type|value)\"\\s*:");
+
+    private static final Pattern OWN_OUTPUT = Pattern.compile("\"kha\"\\s*:\\s*\\{");
 
     private TerraformOutput() {}
 
     static boolean is(String text) {
-        return START.matcher(text).lookingAt();
+        var start = START.matcher(text);
+        // A definition may begin with a mistake such as "network": {"type": ..}.
+        return start.lookingAt()
+                && (start.group(2).matches("sensitive|deprecated")
+                        || OWN_OUTPUT.matcher(text).find()
+                        || text.contains("\"sensitive\""));
     }
 
     /** Returns that output's value alone, at its line and column. */

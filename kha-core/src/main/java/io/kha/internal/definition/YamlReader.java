@@ -42,32 +42,34 @@ final class YamlReader {
 
     private final String source;
     private final ReadContext context;
-    private int parsed;
-    private int values;
-    private long characters;
+    private final Totals totals;
 
     private YamlReader(String source, ReadContext context) {
         this.source = source;
         this.context = context;
+        this.totals = context.totals;
     }
 
     /** Parses a text. Returns empty, and reports a problem, if the text is not a mapping. */
     static Optional<Value.Fields> read(String text, ReadContext context) {
-        if (text.length() > LONGEST) {
+        context.totals.writtenCharacters += text.length();
+        if (context.totals.writtenCharacters > LONGEST) {
+            context.totals.exceeded = true;
             context.error(
                     new Position(1, 1),
                     "",
-                    "the definition has " + text.length() + " characters, but at most " + LONGEST + " are allowed",
+                    "the definition has " + context.totals.writtenCharacters + " characters in total, but at most " + LONGEST + " are allowed",
                     "check that this is the right file");
             return Optional.empty();
         }
         try {
             return new YamlReader(Whitespace.plain(text, context), context).document();
         } catch (TooMuchException e) {
+            context.totals.exceeded = true;
             context.error(
                     e.position, "", e.what, "check that this is the right file, and that no anchor repeats itself");
         } catch (YAMLException e) {
-            if (!context.hasProblems()) { // otherwise this may follow from a problem already reported
+            if (!context.hasProblems() && !ForeignFiles.explain(text, context)) { // otherwise this may follow from a problem already reported
                 SyntaxErrors.say(e, text, context);
             }
         }
@@ -81,17 +83,13 @@ final class YamlReader {
         options.setNestingDepthLimit(DEEPEST);
         options.setMaxAliasesForCollections(MOST_VALUES);
         var parser = new CountingParser(new ParserImpl(new YamlText(text), options), position -> {
-            if (++parsed > MOST_VALUES) {
+            if (++totals.writtenValues > MOST_VALUES) {
                 throw tooMany(position);
             }
         });
         var documents = new Composer(parser, new Resolver(), options);
         var first = next(documents);
         var second = next(documents);
-        if (second.isPresent()) {
-            context.error(
-                    position(second.get()), "", "a second document begins here", "put each cluster into its own file");
-        }
         if (first.isEmpty()) {
             context.error(
                     new Position(1, 1),
@@ -101,6 +99,16 @@ final class YamlReader {
             return Optional.empty();
         }
         var root = value(first.get(), "", position(first.get()), 0);
+        if (root instanceof Value.Fields keys ? ForeignFiles.explain(keys, context) : ForeignFiles.explain(text, context)) {
+            for (var more = second; more.isPresent(); more = next(documents)) {
+                if (value(more.get(), "", position(more.get()), 0) instanceof Value.Fields other) {
+                    ForeignFiles.explain(other, context);
+                }
+            }
+            return Optional.empty();
+        }
+        second.ifPresent(node -> context.error(
+                position(node), "", "a second document begins here", "put each cluster into its own file; or put the fields of a KubeletConfiguration under kubeadm.kubelet"));
         if (root instanceof Value.Fields fields) {
             fields.fields().keySet().removeIf(key -> key.matches(Schema.NOT_SETTINGS));
             return Optional.of(fields);
@@ -129,17 +137,17 @@ final class YamlReader {
         if (depth > DEEPEST) {
             throw new TooMuchException(position, "values are nested more than " + DEEPEST + " levels deep");
         }
-        if (++values > MOST_VALUES) {
+        if (++totals.values > MOST_VALUES) {
             throw tooMany(position);
         }
-        characters += length;
-        if (characters > 2L * LONGEST) {
+        totals.characters += length;
+        if (totals.characters > 2L * LONGEST) {
             throw new TooMuchException(position, "the keys and values have more than " + 2 * LONGEST + " characters");
         }
     }
 
     private static TooMuchException tooMany(Position position) {
-        return new TooMuchException(position, "the definition has more than " + MOST_VALUES + " values");
+        return new TooMuchException(position, "the definition has more than " + MOST_VALUES + " values in all its files together");
     }
 
     private Value value(Node node, String where, Position position, int depth) {

@@ -1,34 +1,22 @@
 package io.kha.internal.releases;
 
+import io.kha.internal.util.Resources;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** The fields of a KubeletConfiguration, to recognise one that is spelled differently. A field that is not listed may be a newer one. */
+/** The fields of a KubeletConfiguration with their types. A field that is not listed may be a newer one. */
 public final class KubeletFields {
-    private static final List<String> KNOWN = List.of("""
-            address allowedUnsafeSysctls authentication authorization cgroupDriver cgroupRoot cgroupsPerQOS clusterDNS
-            clusterDomain configMapAndSecretChangeDetectionStrategy containerLogMaxFiles containerLogMaxSize containerLogMaxWorkers
-            containerLogMonitorInterval containerRuntimeEndpoint contentType cpuCFSQuota cpuCFSQuotaPeriod cpuManagerPolicy
-            cpuManagerPolicyOptions cpuManagerReconcilePeriod crashLoopBackOff defaultPodSysctls enableContentionProfiling
-            enableControllerAttachDetach enableDebugFlagsHandler enableDebuggingHandlers enableProfilingHandler enableServer
-            enableSystemLogHandler enableSystemLogQuery enforceNodeAllocatable eventBurst eventRecordQPS evictionHard
-            evictionMaxPodGracePeriod evictionMinimumReclaim evictionPressureTransitionPeriod evictionSoft evictionSoftGracePeriod
-            failCgroupV1 failSwapOn featureGates fileCheckFrequency hairpinMode healthzBindAddress healthzPort httpCheckFrequency
-            imageGCHighThresholdPercent imageGCLowThresholdPercent imageMaximumGCAge imageMinimumGCAge
-            imagePullCredentialsVerificationPolicy imageServiceEndpoint iptablesDropBit iptablesMasqueradeBit
-            kernelMemcgNotification kubeAPIBurst kubeAPIQPS kubeReserved kubeReservedCgroup kubeletCgroups
-            localStorageCapacityIsolation logging makeIPTablesUtilChains maxOpenFiles maxParallelImagePulls maxPods
-            memoryManagerPolicy memoryReservationPolicy memorySwap memoryThrottlingFactor mergeDefaultEvictionSettings
-            nodeLeaseDurationSeconds nodeStatusMaxImages nodeStatusReportFrequency nodeStatusUpdateFrequency oomScoreAdj podCIDR
-            podLogsDir podPidsLimit podsPerCore port preloadedImagesVerificationAllowlist protectKernelDefaults providerID
-            qosReserved readOnlyPort registerNode registerWithTaints registryBurst registryPullQPS reservedMemory
-            reservedSystemCPUs resolvConf rotateCertificates runOnce runtimeRequestTimeout seccompDefault serializeImagePulls
-            serverTLSBootstrap showHiddenMetricsForVersion shutdownGracePeriod shutdownGracePeriodByPodPriority
-            shutdownGracePeriodCriticalPods singleProcessOOMKill staticPodPath staticPodURL staticPodURLHeader
-            streamingConnectionIdleTimeout syncFrequency systemCgroups systemReserved systemReservedCgroup tlsCertFile
-            tlsCipherSuites tlsCurvePreferences tlsMinVersion tlsPrivateKeyFile topologyManagerPolicy topologyManagerPolicyOptions
-            topologyManagerScope tracing userNamespaces volumePluginDir volumeStatsAggPeriod
-            """.strip().split("\\s+"));
+    /** The release of Kubernetes that {@code kubelet-fields.txt} describes. */
+    public static final String RELEASE = "1.37";
+
+    public static final String ROOT = "KubeletConfiguration";
+
+    private static final Map<String, Map<String, String>> TYPES =
+            Resources.lines(KubeletFields.class, "kubelet-fields.txt").stream()
+                    .map(line -> line.split(" ", -1))
+                    .collect(Collectors.groupingBy(row -> row[0], Collectors.toMap(row -> row[1], row -> row[2])));
 
     private static final List<String> COMMON = List.of("""
             apiVersion kind clusterDNS clusterDomain cgroupDriver containerRuntimeEndpoint
@@ -49,9 +37,17 @@ public final class KubeletFields {
 
     /** Returns the field that differs from a name only in capitals, dashes or underscores. The kubelet ignores such a name. */
     public static Optional<String> meantBy(String name) {
+        return named(name).filter(field -> !field.equals(name));
+    }
+
+    /** Returns the field of this name, ignoring case, dashes and underscores. */
+    public static Optional<String> named(String name) {
         var letters = name.replaceAll("[-_]", "");
-        return KNOWN.stream()
-                .filter(field -> !field.equals(name) && field.equalsIgnoreCase(letters))
-                .findFirst();
+        return of(ROOT).keySet().stream().filter(letters::equalsIgnoreCase).findFirst();
+    }
+
+    /** Returns the fields of {@link #ROOT} or of a type within it, each with its type. */
+    public static Map<String, String> of(String type) {
+        return TYPES.getOrDefault(type, Map.of());
     }
 }

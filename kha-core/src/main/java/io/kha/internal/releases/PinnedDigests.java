@@ -1,10 +1,7 @@
 package io.kha.internal.releases;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.kha.internal.util.Resources;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -19,13 +16,7 @@ final class PinnedDigests {
     }
 
     private static Map<String, String> read() {
-        try (var in = Objects.requireNonNull(PinnedDigests.class.getResourceAsStream("pinned.sha256"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .collect(Collectors.toUnmodifiableMap(line -> line.substring(66), line -> line.substring(0, 64)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.lines(PinnedDigests.class, "pinned.sha256").stream()
+                .collect(Collectors.toUnmodifiableMap(line -> line.substring(66), line -> line.substring(0, 64)));
     }
 }

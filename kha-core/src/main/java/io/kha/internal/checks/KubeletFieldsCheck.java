@@ -1,0 +1,87 @@
+package io.kha.internal.checks;
+
+import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.util.Shown;
+import io.kha.internal.util.Spelling;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Compares the names and types of kubelet fields with the KubeletConfiguration. It only warns, because a newer kubelet may have more fields,
+ * and because definitions that earlier releases of kha accepted must still open.
+ */
+record KubeletFieldsCheck(Findings findings) {
+    private static final String DURATION = "[-+]?(0|([0-9.]++(ns|us|\u00b5s|ms|s|m|h))++)";
+
+    void check(String where, Map<String, Object> fields) {
+        if (!fields.isEmpty()) {
+            value(where, fields, KubeletFields.ROOT);
+        }
+    }
+
+    private void value(String where, Object value, String type) {
+        if (!fits(value, type)) {
+            findings.warning(
+                    where,
+                    "the kubelet expects " + described(type) + " here. It cannot load a configuration with this value",
+                    remedy(value, type));
+        } else if (value instanceof List<?> items && type.startsWith("[]")) {
+            for (int i = 0; i < items.size(); i++) {
+                value(where + "[" + i + "]", items.get(i), type.substring(2));
+            }
+        } else if (value instanceof Map<?, ?> fields && !type.equals("any")) {
+            fields.forEach((name, field) -> field(where, name.toString(), field, type));
+        }
+    }
+
+    private void field(String parent, String name, Object value, String parentType) {
+        var where = parent + "." + Shown.plain(name);
+        var known = KubeletFields.of(parentType);
+        var type = parentType.startsWith("{}") ? parentType.substring(2) : known.get(name);
+        if (type != null) {
+            value(where, value, type);
+            return;
+        }
+        var otherwise = name.matches("extraArgs|flags|.*-.*")
+                ? "put kubelet flags under kubeadm.extraArgs.kubelet, or under kubeletArgs in a pool"
+                : "correct or remove the field, unless it was added after Kubernetes " + KubeletFields.RELEASE;
+        findings.warning(
+                where,
+                "unknown kubelet field " + Shown.quoted(name) + ". The kubelet ignores fields that it does not know",
+                Spelling.nearest(name.replaceAll("[-_]", ""), known.keySet())
+                        .map("write "::concat)
+                        .orElse(otherwise));
+    }
+
+    private static boolean fits(Object value, String type) {
+        return switch (type) {
+            case "any" -> true;
+            case "string" -> value instanceof String;
+            case "boolean" -> value instanceof Boolean;
+            case "number" -> value instanceof Number;
+            case "integer" -> value instanceof Number number && number.doubleValue() % 1 == 0;
+            case "duration" -> value instanceof String text && text.matches(DURATION);
+            default -> type.startsWith("[]") ? value instanceof List : value instanceof Map;
+        };
+    }
+
+    private static String described(String type) {
+        return switch (type) {
+            case "string", "number" -> "a " + type;
+            case "boolean" -> "true or false";
+            case "integer" -> "a whole number";
+            case "duration" -> "a duration in h, m or s";
+            default -> type.startsWith("[]") ? "a list" : "a mapping";
+        };
+    }
+
+    private static String remedy(Object value, String type) {
+        if (type.equals("string") && (value instanceof Number || value instanceof Boolean)) {
+            return "write \"" + value + "\" in quotes";
+        }
+        return value instanceof String text
+                        && (type + " " + text).matches("boolean (true|false)|integer -?\\d{1,18}|number [\\d.]{1,18}")
+                ? "write " + text + " without quotes"
+                : "write " + described(type);
+    }
+}
