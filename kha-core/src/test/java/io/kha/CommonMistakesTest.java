@@ -93,7 +93,7 @@ class CommonMistakesTest {
                 c -> c.maintenance(m -> m.beforeDrain(Gate.job(name))))) {
             var said = assertThrows(InvalidClusterException.class, () -> cluster.with(change))
                     .getMessage();
-            assertTrue(said.contains("give a file as a Path") && !said.contains("swordfish"), said);
+            assertTrue(said.contains("Pass a file as a Path") && !said.contains("swordfish"), said);
         }
     }
 

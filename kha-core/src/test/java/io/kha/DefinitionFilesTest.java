@@ -161,7 +161,7 @@ class DefinitionFilesTest {
                         "looks like the base", DefinitionFiles.of(file("newer.yaml", OWN + "kubernetes: 1.37.2"), base),
                         "write user", DefinitionFiles.of(base, file("typo.yaml", OWN + "ssh: {usr: ada}")),
                         "the file that extends it", DefinitionFiles.of(base),
-                        "the file that has it by extends", DefinitionFiles.of(file("half.yaml", OWN)))
+                        "use extends to name a base file", DefinitionFiles.of(file("half.yaml", OWN)))
                 .forEach((cause, files) -> {
                     var said = assertThrows(InvalidClusterException.class, files::read)
                             .getMessage();

@@ -100,7 +100,7 @@ class DefinitionTest {
                 say(
                         ONE + "workers: 10.0.0.2, 10.0.0.3\n",
                         "line 6, column 1, workers: \"10.0.0.2, 10.0.0.3\" is not a list: write workers: [10.0.0.2, 10.0.0.3]"),
-                say(ONE + "dnsDomain: [a]\n", "line 6, column 1, dnsDomain: a list is not a text"),
+                say(ONE + "dnsDomain: [a]\n", "line 6, column 1, dnsDomain: a list is not a string"),
                 say(ONE + "dnsDomain:\n", "line 6, column 1, dnsDomain: the value is missing"),
                 say(
                         ONE + "runtime: dokcer\n",
@@ -130,8 +130,8 @@ class DefinitionTest {
                         "line 6, column 21, kubeadm.kubelet.failSwapOn: no is ambiguous in YAML: write false",
                         "line 6, column 37, kubeadm.kubelet.mode: 0644 is ambiguous in YAML"),
                 say(
-                        ONE + "kubeadm: {kubelet: {text: e2, share: 1e400}}\n",
-                        "line 6, column 31, kubeadm.kubelet.share: 1e400 is too large for a number"),
+                        ONE + "kubeadm: {kubelet: {cgroupRoot: e2, share: 1e400}}\n",
+                        "line 6, column 37, kubeadm.kubelet.share: 1e400 is too large for a number"),
                 say(
                         ONE + "pki: {leafValidity: 90, etcdCa: {certificate: {file: no.crt}, key: hidden}}\n",
                         "line 6, column 7, pki.leafValidity: \"90\" is not a duration",

@@ -67,7 +67,7 @@ class FileLimitsTest {
 
         private void inventories() throws IOException {
             inventory(
-                    "aliases and groups repeat",
+                    "aliases and groups are expanded",
                     "g0: &g0 {hosts: {w1: }}\n"
                             + lines(25, i -> "g%d: &g%1$d {children: {a%1$d: *g%2$d, b%1$d: *g%2$d}}"
                                     .formatted(i + 1, i)),
@@ -80,10 +80,10 @@ class FileLimitsTest {
                     "ranges, aliases",
                     "w[1:5000] " + lines(5000, i -> "v" + i + "=1").replace('\n', ' '),
                     "");
-            inventory("groups repeat", lines(10_000, i -> "[g" + i + ":children]\ng" + (i + 1)), "");
+            inventory("groups are expanded", lines(10_000, i -> "[g" + i + ":children]\ng" + (i + 1)), "");
             inventory("100 errors", "a b\n".repeat(4_000_000), "");
             inventory("400000 keys and values; kha stopped at", "w1", "a: [" + "1,".repeat(1_400_000) + "]");
-            inventory("groups repeat", "w[1:5000]", "node_labels:\n" + lines(5000, i -> "  l" + i + ": a"));
+            inventory("groups are expanded", "w[1:5000]", "node_labels:\n" + lines(5000, i -> "  l" + i + ": a"));
             inventory("merge each other", "w1", "&a {<<: *a}");
             inventory(
                     "took 5000",
@@ -97,7 +97,7 @@ class FileLimitsTest {
                     folder -> "<" + GivenManifest.readAll(folder).trouble() + ">";
             expect("32 MiB together", copies(8, ".yaml", OBJECT + "x".repeat(20_000_000)), read);
             expect(
-                    "the folder has more than 600000",
+                    "the directory has more than 600000",
                     copies(30, ".yaml", OBJECT + "[" + "1,".repeat(310_000) + "]"),
                     read);
             expect("600000 keys", copies(1, ".yaml", OBJECT + "[\t" + "1,".repeat(8_000_000) + "]"), read);

@@ -332,8 +332,8 @@ class InvalidClusterTest {
                         "kubeadm.certSans: \"a_b\" is neither an address nor a DNS name",
                         "kubeadm.bindPort: 65536 is not a port"),
                 say(
-                        c -> c.kubeadm(k -> k.kubelet(Map.of("a", Map.of("b", List.of("c\nd"))))),
-                        "kubeadm.kubelet.a.b[0]: \"c\\u000ad\" holds control characters"),
+                        c -> c.kubeadm(k -> k.kubelet(Map.of("staticPodURLHeader", Map.of("b", List.of("c\nd"))))),
+                        "kubeadm.kubelet.staticPodURLHeader.b[0]: \"c\\u000ad\" holds control characters"),
                 say(
                         c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.KUBELET, Map.of("v", "4\u001b[0m"))),
                         "kubeadm.extraArgs.kubelet.v: \"4\\u001b[0m\" holds control characters"),

@@ -103,7 +103,7 @@ class InventoryTest {
         assertEquals(List.of(Host.of("w1", "10.0.0.11").port(2222), Host.of("w2", "10.0.0.12")), cluster.workers());
         assertEquals(Hosts.range("10.0.1.1", 3), cluster.etcdMembers());
         assertFalse(cluster.mastersRunPods());
-        says(inventory.warnings(), "ansible_user is not taken", "for w2", "ansible_password");
+        says(inventory.warnings(), "ansible_user is not imported", "for w2", "ansible_password");
     }
 
     @Test
@@ -216,6 +216,16 @@ class InventoryTest {
     }
 
     @Test
+    void kubeProxyAndUpstreamDnsAreConverted() throws IOException {
+        var made = read("[masters]~m1~[all:vars]~kube_proxy_mode=ipvs~kube_proxy_strict_arp=true~upstream_dns_servers=['10.0.0.2', '10.0.0.3']")
+                .convert(DEFAULTS);
+        assertEquals(List.of(), made.warnings());
+        assertEquals(List.of("10.0.0.2", "10.0.0.3"), made.cluster().dns().upstream());
+        assertEquals(Map.of("mode", "ipvs", "ipvs", Map.of("strictARP", true)), made.cluster().kubeadm().kubeProxy());
+        says(read("[masters]~m1 upstream_dns_servers=nowhere").convert(DEFAULTS).warnings(), "is not imported");
+    }
+
+    @Test
     void aConvertedFileHasTheLogins() throws IOException {
         var inventory = Inventory.read(INI);
         var cluster = inventory.convert(DEFAULTS).cluster();
@@ -272,12 +282,12 @@ class InventoryTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            kube_version=latest~kube_pods_subnet=wide | kube_version "latest" is not taken
-            kube_version={{ hunter2 }} | kube_version is not taken
-            kube_network_plugin=weave | "weave" is not taken: kha has no network
-            kube_network_plugin=calico~calico_version=v3.20.0 | calico_version "v3.20.0" is not taken
+            kube_version=latest~kube_pods_subnet=wide | kube_version "latest" is not imported
+            kube_version={{ hunter2 }} | kube_version is not imported
+            kube_network_plugin=weave | "weave" is not imported: kha has no built-in support
+            kube_network_plugin=calico~calico_version=v3.20.0 | calico_version "v3.20.0" is not imported
             kube_network_plugin=calico | kha chose release
-            kube_network_node_prefix=99 | kube_network_node_prefix "99" is not taken
+            kube_network_node_prefix=99 | kube_network_node_prefix "99" is not imported
             ipv6_stack=true | add dualStack
             kube_version=1.34.3~[workers]~w1 kube_version=1.33.4 | the nodes have different values
             """)
@@ -290,7 +300,7 @@ class InventoryTest {
 
     @Test
     void aWrongFileGetsItsOwnRemedy() throws IOException {
-        says(assertThrows(InvalidClusterException.class, () -> Inventory.read(folder)), "a folder", "inventory.ini");
+        says(assertThrows(InvalidClusterException.class, () -> Inventory.read(folder)), "inventory directory", "inventory.ini");
         var file = Files.writeString(folder.resolve("hosts"), "m1\n# Büro", StandardCharsets.ISO_8859_1);
         says(assertThrows(InvalidClusterException.class, () -> Inventory.read(file)), "line 2", "save the file as");
     }

@@ -40,7 +40,7 @@ class RemediesTest {
             system: {package: [jq], packages: [git]}      => merge it into packages, which is there already
             system: {sysctl: {vm.laptop_mode: true}}      => write vm.laptop_mode: 1
             system: {sysctl: {vm.laptop_mode: false}}     => write vm.laptop_mode: 0
-            network: {flannel: 10.244.0.0/16, mtu: 1400}  => remove the key: mtu is only for the bridge
+            network: {flannel: 10.244.0.0/16, mtu: 1400}  => remove the key: mtu applies only to network.bridge
             system: {proxy: false}                        => remove the key if you do not want this setting
             system: {proxy: proxy.corp:8080}              => write http://proxy.corp:8080
             system: {proxy: "http://proxy.corp"}          => write http://proxy.corp:PORT with the proxy's port
@@ -64,7 +64,7 @@ class RemediesTest {
             workers: [ubuntu@10.0.0.21]                   => write 10.0.0.21, and give the user as ssh: {user: NAME}
             workers: [{address: 10.0.0.21, port: 2222.0}] => write port: 2222
             workers: [{address: 10.0.0.21, port: ssh}]    => write a whole number
-            workers: [{address: 10.0.0.21, user: ubuntu}] => write the login here as ssh: {user: NAME, key: FILE}, which also takes port, jump and knownHosts
+            workers: [{address: 10.0.0.21, user: ubuntu}] => use ssh.user, at the top level or in a pool or host
             workers: [{address: 10.0.0.21, image: a}]     => remove the key; the known keys are address, name, port, ssh
             maintenance: {drainTimeout: 600}              => write drainTimeout: 600s for seconds, 600m for minutes, 600h for hours or 600d for days
             maintenance: {drainTimeout: 1.5 hours}        => write drainTimeout: 1h30m
@@ -135,8 +135,35 @@ class RemediesTest {
                 .warnings();
 
         assertEquals(
-                List.of("write maxPods", "write clusterDNS"),
+                List.of("write maxPods", "write clusterDNS", "correct or remove the field, unless it was added after Kubernetes 1.37"),
                 warnings.stream().map(Problem::remedy).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", textBlock = """
+            maxPod: 200                                 => write maxPods
+            podPidsLimit: "200"                         => write 200 without quotes
+            serializeImagePulls: "false"                => write false without quotes
+            kubeReserved: {cpu: 1}                      => write "1" in quotes
+            imageMaximumGCAge: 7d                       => write a duration in h, m or s
+            allowedUnsafeSysctls: net.core.somaxconn    => write a list
+            memorySwap: {swapBehaviour: LimitedSwap}    => write swapBehavior
+            reservedMemory: [{numaNode: a, limits: {}}] => write a whole number
+            """)
+    void aWrongKubeletFieldIsAWarning_inPoolsToo(String field, String remedy) {
+        for (var form : List.of("kubeadm: {kubelet: {FIELD}}", "pools: [{name: masters, kubelet: {FIELD}}]")) {
+            var warnings = Definition.parse(with(form.replace("FIELD", field))).warnings();
+            assertEquals(List.of(remedy), warnings.stream().map(Problem::remedy).toList());
+        }
+    }
+
+    @Test
+    void downloadingHelmIsAdvisedOnlyWhereKhaDownloads() {
+        var text = with("addons: {install: [{name: a, chart: 'oci://example.org/a', version: 1.0.0}]}");
+        assertTrue(problems(text).toString().contains("downloads: {}"));
+
+        var old = problems(text.replace("1.36.2", "1.23.17")).toString();
+        assertTrue(old.contains("addons.helm") && !old.contains("downloads: {}"), old);
     }
 
     @ParameterizedTest

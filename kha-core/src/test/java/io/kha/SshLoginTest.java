@@ -75,7 +75,7 @@ class SshLoginTest {
             workers: [{address: 10.0.0.21, ssh: {port: 0}}] | workers[0].ssh.port: 0 is not a port
             workers: [{address: 10.0.0.21, ssh: {address: "a:22"}}] | without a user, a port
             workers: [{address: "10.0.0.[21:22]", ssh: {address: a}}] | at the same address and port
-            workers: [{address: w, ssh: {port: 1}}];pools: [{name: a, hosts: [{address: w, ssh: {port: 2}}]}] | two different logins
+            workers: [{address: w, ssh: {port: 1}}];pools: [{name: a, hosts: [{address: w, ssh: {port: 2}}]}] | twice with different SSH settings
             workers: [{name: v, address: w, ssh: {port: 1}}];pools: [{name: a, hosts: [{address: w, ssh: {port: 2}}]}] | already has SSH settings
             """)
     void aMistakeIsNamed_andNoSecretRepeated(String lines, String words) {

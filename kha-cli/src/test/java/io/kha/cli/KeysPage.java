@@ -26,14 +26,14 @@ final class KeysPage {
     private record Shared(String name, String path, String introduction) {}
 
     private static final List<Shared> SHARED = List.of(
-            new Shared("host", "masters", "A host that needs more than its address."),
-            new Shared("source", "downloads.password", "Where a secret or a text is, such as `{env: PASSWORD}`."),
+            new Shared("host", "masters", "A host is written as its address alone, or as a mapping with these keys."),
+            new Shared("source", "downloads.password", "Where kha reads a secret or a document from, such as `{env: PASSWORD}`."),
             new Shared("chart", "network.chart", "A release of a Helm chart."),
             new Shared("manifests", "addons.install", "An add-on of plain Kubernetes objects."),
             new Shared("file", "system.files", "A file that kha writes on hosts."),
-            new Shared("volume", "kubeadm.extraVolumes.apiserver", "A path of the masters that a pod sees."),
-            new Shared("proxy", "system.proxy", "An HTTP proxy that needs more than its address."),
-            new Shared("gate", "maintenance.beforeDrain", "What has to pass before work on nodes goes on."));
+            new Shared("volume", "kubeadm.extraVolumes.apiserver", "A file or directory of the masters that is mounted into a static pod."),
+            new Shared("proxy", "system.proxy", "An HTTP proxy is written as its URL alone, or as a mapping with these keys."),
+            new Shared("gate", "maintenance.beforeDrain", "A gate is your own check that must pass before kha drains a node, or after the node is back in service."));
 
     private final JsonNode schema;
     private final Map<JsonNode, Shared> sharedByKeys = new HashMap<>();
@@ -74,7 +74,7 @@ final class KeysPage {
 
     private String section(String heading, String introduction, String prefix, List<JsonNode> forms) {
         var choice = forms.size() > 1
-                ? " Its form is chosen by the key " + or(forms.stream().map(form -> "`" + firstKey(form) + "`")) + "."
+                ? " Choose the form with one of the keys " + or(forms.stream().map(form -> "`" + firstKey(form) + "`")) + "."
                 : "";
         return "\n" + heading + "\n\n" + Markdown.escaped(introduction) + choice + "\n" + table(rows(prefix, forms));
     }

@@ -673,7 +673,7 @@ class MainTest {
     void aDefinitionsProblemsNameOptions() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER + "user: ubuntu\nworkers: [ubuntu@10.0.0.12]");
         kha(1, "plan")
-                .says("write the login here as ssh: {user: NAME, key: FILE}", "give the user as\n          ssh: {user: NAME}");
+                .says("use ssh.user", "give the user as\n          ssh: {user: NAME}");
     }
 
     @Test
@@ -710,7 +710,7 @@ class MainTest {
     void anInventoryBecomesADefinition() {
         for (var kind : List.of("ini", "yaml")) {
             kha(0, "init --inventory ../kha-core/src/test/resources/inventories/" + kind + "/hosts -f ./" + kind)
-                    .says("does not take these variables");
+                    .says("does not import these variables");
             assertEquals(3, Definition.read(folder.resolve(kind)).etcdMembers().size());
         }
     }

@@ -113,7 +113,7 @@ class AnsibleAgreesTest {
         var name = Stream.of(names).filter(variables::has).findFirst().orElse("");
         var value = variables.path(name).asText(otherwise);
         if (value.contains("{{")) {
-            assertTrue(inventory.warnings().toString().contains(name + " is not taken"), name);
+            assertTrue(inventory.warnings().toString().contains(name + " is not imported"), name);
             return otherwise;
         }
         return value;

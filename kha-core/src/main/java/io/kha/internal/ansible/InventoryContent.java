@@ -66,9 +66,9 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
         unreadable.forEach((name, names) -> problems.add(Problem.warning(
                 where,
                 name
-                        + " is not taken, because it is a template, is encrypted, or has another form than Ansible or kubespray expect, for "
+                        + " is not imported. Its value is a template, is encrypted, or has an unexpected format for "
                         + shown(names),
-                "write the value itself")));
+                "write a literal value in the inventory; or add the setting to the definition")));
         var empty = groups.keySet().stream()
                 .filter(name -> groups.getOrDefault(name, List.of()).isEmpty()
                         && !read.group(name).inline.isEmpty())
@@ -90,10 +90,10 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
                 .stream()
                 .map(ofLogin -> Problem.warning(
                         where,
-                        "kha does not take these variables: " + shown(ofLogin.getValue()),
+                        "kha does not import these variables: " + shown(ofLogin.getValue()),
                         ofLogin.getKey()
                                 ? Remedy.PASSWORDS_AND_JUMPS.in(wording) + ", if you need them"
-                                : "put what the cluster needs of them into its definition"))
+                                : "add the settings that the cluster needs to its definition"))
                 .toList();
     }
 

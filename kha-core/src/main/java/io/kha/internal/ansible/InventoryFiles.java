@@ -64,7 +64,7 @@ final class InventoryFiles {
         each(source, path -> !NO_INVENTORY.matcher(name(path)).matches(), () -> text(true)
                 .ifPresent(this::inventory));
         if (folder && groups.hosts.isEmpty()) {
-            error(source, "this is a folder in which kha finds no host", NAME_THE_FILE);
+            error(source, "kha finds no host in this inventory directory", NAME_THE_FILE);
         }
         groups.settleUngrouped();
         // kubespray makes this group itself, and keeps most variables in its folder.
@@ -91,7 +91,7 @@ final class InventoryFiles {
                     .sorted()
                     .forEach(path -> each(path, wanted, read));
         } catch (IOException | UncheckedIOException e) {
-            error(place, "the folder cannot be read: " + e.getMessage(), "make it readable for this user");
+            error(place, "the directory cannot be read: " + e.getMessage(), "make it readable for this user");
         }
     }
 
@@ -115,7 +115,7 @@ final class InventoryFiles {
             error(
                     file,
                     given.trouble().replace(": " + file, ""),
-                    listsHosts ? NAME_THE_FILE : "correct that, or move the file away");
+                    listsHosts ? NAME_THE_FILE : "correct the file, or move it out of the inventory");
             return Optional.empty();
         }
         var garbled = GivenText.trouble(given.bytes());
@@ -131,8 +131,8 @@ final class InventoryFiles {
         if (text.startsWith("$ANSIBLE_VAULT")) {
             problems.add(Problem.warning(
                     file.toString(),
-                    "the file is encrypted, so its variables are not taken",
-                    "give kha a decrypted copy if they name hosts or logins"));
+                    "the file is encrypted, so its variables are not imported",
+                    "give kha a decrypted copy if the file sets host addresses or SSH settings"));
             return Optional.empty();
         }
         return Optional.of(text);
@@ -142,7 +142,7 @@ final class InventoryFiles {
         try {
             var root = Nodes.parse(text, limits);
             if (!isMapping(root)) {
-                error(file, "the file is not a mapping of YAML", "write name: value on each line");
+                error(file, "the file is not a YAML mapping", "write name: value on each line");
             }
             return Nodes.fields(root, limits);
         } catch (IllegalArgumentException e) {
@@ -160,7 +160,7 @@ final class InventoryFiles {
         if (text.startsWith("#!") || first.startsWith("plugin:")) {
             error(
                     file,
-                    "the inventory is a program or a plugin, which kha does not run",
+                    "the inventory is a script or a plugin (a dynamic inventory), which kha does not run",
                     "save the output of ansible-inventory --list --yaml, and name that file");
         } else if (first.matches("---.*|\\{.*|\\S+:(\\s+[#&{].*)?")) {
             var read = Collections.<Node>newSetFromMap(new IdentityHashMap<>());
@@ -253,7 +253,7 @@ final class InventoryFiles {
         if (!undefined.isEmpty()) {
             problems.add(Problem.warning(
                     file.toString(),
-                    "Ansible refuses children that have no section, and kha takes them as empty: "
+                    "Ansible refuses children that have no section. kha treats these child groups as empty: "
                             + InventoryContent.shown(undefined),
                     "check how their names are spelled"));
         }

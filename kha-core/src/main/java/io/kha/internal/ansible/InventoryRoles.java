@@ -102,13 +102,13 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
                     problems.add(Problem.error(
                             content.where(),
                             "no host is in a group " + Shown.quoted(group),
-                            "take the " + role + " from one of these: " + shown(filledGroups())));
+                            "choose the " + role + " from one of these groups: " + shown(filledGroups())));
                 } else if (!named.containsKey(role) && role.isGeneric(group)) {
                     problems.add(Problem.warning(
                             content.where(),
                             "kha guessed that the group " + group + " has the " + role
-                                    + ", but that name may mean any machines: " + names(members(group)),
-                            "check that, or name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)));
+                                    + ". The group's name is generic, and its hosts are: " + names(members(group)),
+                            "check that these are the right hosts; or name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)));
                 }
             }
         }

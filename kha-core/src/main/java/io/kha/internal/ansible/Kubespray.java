@@ -48,11 +48,11 @@ public final class Kubespray {
                     .distinct()
                     .toList();
             if (values.size() > 1) {
-                leaveOut(name, "the nodes have different values", "put the right one into the definition");
+                leaveOut(name, "the nodes have different values", "put the right value into the definition");
             } else if (!DUAL_STACK.contains(name)) {
                 values.forEach(value -> taken.put(name, value));
             } else if (values.stream().anyMatch(YesNo::isYes)) {
-                leaveOut(name, "kha takes only the first family of addresses", "add dualStack to the definition");
+                leaveOut(name, "kha imports only the first IP family", "add dualStack to the definition");
             }
         }
         if (!taken.getOrDefault(PROXY_MODE, "iptables").matches("iptables|ipvs|nftables")) {
@@ -63,7 +63,7 @@ public final class Kubespray {
                 .filter(other -> !other.toString().equals(plugin))
                 .forEach(other -> taken.remove(other + "_version"));
         if (!plugin.matches("flannel|calico|cilium|cni|none")) {
-            leaveOut(PLUGIN, "kha has no network of this name", "give the definition its manifest or chart");
+            leaveOut(PLUGIN, "kha has no built-in support for this CNI plugin", "set network.manifest or network.chart in the definition");
         }
     }
 
@@ -126,7 +126,7 @@ public final class Kubespray {
     private void leaveOut(String name, String why, String remedy) {
         var value = taken.remove(name);
         warnings.add(Problem.warning(
-                where, name + (value == null ? "" : " " + Shown.quoted(value)) + " is not taken: " + why, remedy));
+                where, name + (value == null ? "" : " " + Shown.quoted(value)) + " is not imported: " + why, remedy));
     }
 
     private static void set(Cluster.Builder cluster, Cni otherwise, Map<String, String> values) {

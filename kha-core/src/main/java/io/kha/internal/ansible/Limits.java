@@ -10,7 +10,7 @@ final class Limits {
     final Count hosts = new Count(MOST_HOSTS, "hosts");
     final Count groups = new Count(20_000, "groups");
     final Count values = new Count(400_000, "keys and values");
-    final Count entries = new Count(1_000_000, "lines and entries, with what its ranges, aliases and groups repeat");
+    final Count entries = new Count(1_000_000, "lines and entries, after its ranges, aliases and groups are expanded");
     final Count errors = new Count(100, "errors");
 
     static final class Count {

@@ -47,7 +47,7 @@ record KubeletFieldsCheck(Findings findings) {
                 : "correct or remove the field, unless it was added after Kubernetes " + KubeletFields.RELEASE;
         findings.warning(
                 where,
-                "unknown kubelet field " + Shown.quoted(name) + ". The kubelet ignores fields that it does not know",
+                "unknown kubelet field " + Shown.quoted(name) + ". The kubelet will ignore it, or fail to start",
                 Spelling.nearest(name.replaceAll("[-_]", ""), known.keySet())
                         .map("write "::concat)
                         .orElse(otherwise));

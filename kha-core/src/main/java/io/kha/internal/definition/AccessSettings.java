@@ -9,21 +9,21 @@ import java.util.Map;
 
 /** The keys for the proxy and for the logins of registries. */
 final class AccessSettings {
-    static final String PASSWORD = "Where the password is. The password itself is not allowed here.";
+    static final String PASSWORD = "The source of the password, such as {env: NAME} or {file: PATH}. The password itself must not be written here.";
 
     static final Codec<HttpProxy> PROXY = new SectionCodec<>(
             Section.by(
                             "",
                             "url",
                             "http://proxy.example.org:3128",
-                            "The address of the proxy, with its port and without a login.",
+                            "The URL of the proxy, with its port and without credentials.",
                             Scalars.TEXT,
                             HttpProxy::url,
                             HttpProxy::at)
                     .optional(
                             "user",
                             "kha",
-                            "The user for basic authentication.",
+                            "The user name for basic authentication.",
                             Scalars.FLAG,
                             HttpProxy::user,
                             HttpProxy::user)
@@ -37,7 +37,7 @@ final class AccessSettings {
                     .key(
                             "noProxy",
                             "[.example.org]",
-                            "Names, domains, addresses and networks that hosts reach without the proxy. kha adds those of the cluster.",
+                            "Host names, domains, addresses and CIDRs that the hosts reach without the proxy. kha adds the cluster's own addresses and networks.",
                             new ListCodec<>(Scalars.TEXT),
                             HttpProxy::noProxy,
                             (proxy, names) -> proxy.noProxy(names.toArray(String[]::new))),
@@ -47,7 +47,7 @@ final class AccessSettings {
             .required(
                     "user",
                     "kha",
-                    "The user's name.",
+                    "The user name for the registry or chart repository.",
                     Scalars.FLAG,
                     RegistryLogin::user,
                     (login, user) -> new RegistryLogin(user, login.password()))

@@ -27,7 +27,7 @@ final class AddonSettings {
             Path.of(""),
             "chart",
             "cert-manager-v1.18.2.tgz",
-            "A Helm chart on the machine that runs kha: an archive, or a folder with Chart.yaml.",
+            "A Helm chart on the machine that runs kha: an archive, or a directory with Chart.yaml.",
             PATH,
             chart -> chart.path().orElseThrow(),
             path -> Chart.of("", path)));
@@ -52,7 +52,7 @@ final class AddonSettings {
             "",
             "chart",
             "oci://registry.example.org/charts/shop",
-            "The address of a Helm chart in a registry, from which a master downloads it.",
+            "The oci:// URL of a Helm chart in a registry. A master downloads the chart.",
             TEXT,
             chart -> chart.repository() + "/" + chart.chart(),
             address -> Chart.of("", address, "")));
@@ -63,7 +63,7 @@ final class AddonSettings {
                     NO_MANIFESTS,
                     "manifests",
                     "shop.yaml",
-                    "Kubernetes objects: a file or a folder on the machine that runs kha, an http or https URL, or their text.",
+                    "The Kubernetes manifests to apply: a file or directory on the machine that runs kha, an http or https URL, or inline YAML.",
                     ManifestCodec.ADDON,
                     addon -> addon.timeout(NO_MANIFESTS.timeout())
                             .namespace(NO_MANIFESTS.namespace())
@@ -81,21 +81,21 @@ final class AddonSettings {
             .key(
                     "namespace",
                     "shop",
-                    "The namespace of the objects that name none, which is created if it is missing. Default: default.",
+                    "The namespace for objects that do not specify one. kha creates the namespace if it is missing. Default: default.",
                     TEXT,
                     Manifests::namespace,
                     Manifests::namespace)
             .key(
                     "podSecurity",
                     "privileged",
-                    "The pod security standard of the add-on's namespace: privileged, baseline or restricted. Default: the namespace keeps its own.",
+                    "The Pod Security Standard for the add-on's namespace: privileged, baseline or restricted. Default: the namespace is not changed.",
                     TEXT,
                     Manifests::podSecurity,
                     Manifests::podSecurity)
             .key(
                     "wait",
                     "false",
-                    "Whether an apply waits for the add-on's pods. Default: true.",
+                    "Whether an apply waits until the add-on's pods are ready. Default: true.",
                     Scalars.SWITCH,
                     Manifests::waits,
                     (addon, wait) -> addon.wait(wait.booleanValue()));
@@ -121,30 +121,28 @@ final class AddonSettings {
             .optional(
                     "helm",
                     "linux-amd64/helm",
-                    "The Helm program on the machine that runs kha, which kha sends to the masters; {arch} in its path stands for their"
-                            + " architecture. Charts need it unless the definition downloads.",
+                    "The path of a Helm binary on the machine that runs kha. kha uploads it to the masters, and replaces {arch} in the path with their architecture. Charts need this key unless kha downloads Helm (see downloads).",
                     PATH,
                     Addons::helm,
                     Addons::helm)
             .key(
                     "install",
                     "[{name: shop, manifests: shop.yaml}]",
-                    "The add-ons, in the order of their installation. An apply removes those that are dropped from the list.",
+                    "The add-ons, in installation order. If you remove an add-on from this list, the next apply uninstalls it.",
                     new ListCodec<>(ADDON),
                     Addons::all,
                     Addons::install)
             .key(
                     "purge",
                     "[cert-manager]",
-                    "The names of dropped add-ons whose CustomResourceDefinitions, namespaces and volume claims are deleted with them."
-                            + " Default: these stay.",
+                    "The names of removed add-ons for which kha also deletes the CRDs, namespaces and PVCs. Default: CRDs, namespaces and PVCs are kept.",
                     new ListCodec<>(TEXT),
                     Addons::purged,
                     (addons, names) -> addons.purge(names.toArray(String[]::new)))
             .key(
                     "keep",
                     "[shop]",
-                    "The names of add-ons that kha has installed, and that an apply neither changes nor removes. Adoption writes them.",
+                    "The names of add-ons that kha installed earlier and should leave alone: an apply neither changes nor uninstalls them. `kha adopt` fills in this list.",
                     new ListCodec<>(TEXT),
                     Addons::kept,
                     (addons, names) -> addons.keep(names.toArray(String[]::new)));
@@ -162,21 +160,21 @@ final class AddonSettings {
                 .optional(
                         "login",
                         "{user: kha, password: {file: charts-password}}",
-                        "The login for the repository. Default for oci: that of images.login for the registry.",
+                        "The credentials for the chart repository. Default for oci: the registry's entry in images.login.",
                         new SectionCodec<>(AccessSettings.LOGIN),
                         Chart::login,
                         (chart, login) -> chart.login(login.user(), login.password()))
                 .key(
                         "ca",
                         "{file: charts-ca.crt}",
-                        "The authorities of the repository's certificate. Default: those that the masters trust.",
+                        "The CA certificates that verify the chart repository's TLS certificate. Default: the CAs that the masters trust.",
                         ContentCodec.CERTIFICATE,
                         Chart::ca,
                         Chart::ca)
                 .key(
                         "plainHttp",
                         "true",
-                        "Whether the chart's OCI registry has no TLS. It then gets no login. Default: false.",
+                        "Whether the chart's OCI registry uses HTTP without TLS. kha sends no credentials to such a registry. Default: false.",
                         Scalars.SWITCH,
                         Chart::usesPlainHttp,
                         Chart::plainHttp);
@@ -193,25 +191,25 @@ final class AddonSettings {
 
     private static Section<Chart, Chart> withSettings(Section<Chart, Chart> source, String ofName, String namespace) {
         return source.required(
-                        "name", "cert-manager", "The name of the release." + ofName, TEXT, Chart::name, Chart::name)
+                        "name", "cert-manager", "The name of the Helm release." + ofName, TEXT, Chart::name, Chart::name)
                 .key(
                         "namespace",
                         "cert-manager",
-                        "The namespace of the release, which is created if it is missing. Default: " + namespace + ".",
+                        "The namespace of the Helm release. kha creates the namespace if it is missing. Default: " + namespace + ".",
                         TEXT,
                         Chart::namespace,
                         Chart::namespace)
                 .optional(
                         "values",
                         "{replicaCount: 2}",
-                        "The chart's values: a mapping, a file on the machine that runs kha, a list of files of which later ones win, or the text of a file. Plans show their keys, booleans and numbers of up to three digits.",
+                        "The chart's values: a mapping, a values file on the machine that runs kha, a list of such files (later files override earlier ones), or YAML in a string. Plans show only the keys, booleans, and numbers of up to three digits.",
                         new ValuesCodec(),
                         ValuesCodec::of,
                         ValuesCodec::with)
                 .key(
                         "secretValue",
                         "{auth.password: {file: password}}",
-                        "Values that are kept out of the definition, by their paths, such as auth.password or users[0].key.",
+                        "Secret chart values that stay out of the definition. Each key is the path of a value, such as auth.password or users[0].key.",
                         new MapCodec<>(SECRET, key -> key + ": {file: password}"),
                         Chart::secretValues,
                         AddonSettings::withSecrets)
@@ -225,21 +223,21 @@ final class AddonSettings {
                 .key(
                         "takeOver",
                         "true",
-                        "Whether kha may take over a release of this name that it has not installed. Default: false.",
+                        "Whether kha may take over an existing Helm release with this name that kha did not install. Default: false.",
                         Scalars.SWITCH,
                         Chart::takesOver,
                         Chart::takeOver)
                 .key(
                         "podSecurity",
                         "privileged",
-                        "The pod security standard of the add-on's namespace: privileged, baseline or restricted. Default: the namespace keeps its own.",
+                        "The Pod Security Standard for the add-on's namespace: privileged, baseline or restricted. Default: the namespace is not changed.",
                         TEXT,
                         Chart::podSecurity,
                         Chart::podSecurity)
                 .key(
                         "wait",
                         "false",
-                        "Whether an apply waits for the add-on's pods. Default: true.",
+                        "Whether an apply waits until the add-on's pods are ready. Default: true.",
                         Scalars.SWITCH,
                         Chart::waits,
                         (addon, wait) -> addon.wait(wait.booleanValue()));

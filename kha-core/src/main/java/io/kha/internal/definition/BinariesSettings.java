@@ -8,28 +8,28 @@ final class BinariesSettings {
             .key(
                     "environmentFiles",
                     "true",
-                    "Whether flags are in /etc/etcd/etcd.conf and /etc/kubernetes/{config,apiserver,..} instead of the units. Default: false.",
+                    "Whether the components read their flags from /etc/etcd/etcd.conf and /etc/kubernetes/{config,apiserver,..} instead of their systemd units. Default: false.",
                     Scalars.SWITCH,
                     Binaries::hasEnvironmentFiles,
                     (b, on) -> on ? b.environmentFiles() : b)
             .key(
                     "plainHttp",
                     "true",
-                    "Whether etcd runs without TLS, and apiservers before 1.20 open port 8080. Whoever reaches these ports owns the cluster. Default: false.",
+                    "Whether etcd runs without TLS, and API servers before Kubernetes 1.20 open the insecure port 8080. Anyone who can reach these ports has full control of the cluster. Default: false.",
                     Scalars.SWITCH,
                     Binaries::isPlainHttp,
                     (b, on) -> on ? b.plainHttp() : b)
             .key(
                     "ecdsa",
                     "true",
-                    "Whether new keys of certificates are made with ECDSA instead of RSA. Default: false.",
+                    "Whether new certificates get ECDSA keys instead of RSA keys. Default: false.",
                     Scalars.SWITCH,
                     Binaries::isEcdsa,
                     (b, on) -> on ? b.ecdsa() : b)
             .key(
                     "withoutDns",
                     "true",
-                    "Whether CoreDNS is left out. Default: false.",
+                    "Whether kha skips the installation of CoreDNS. Default: false.",
                     Scalars.SWITCH,
                     b -> !b.hasDns(),
                     (b, on) -> on ? b.withoutDns() : b)
@@ -43,21 +43,21 @@ final class BinariesSettings {
             .optional(
                     "flanneld",
                     "0.14.0",
-                    "The version of a flanneld that runs as a unit, with its network in etcd. Needs the network flannel and Docker.",
+                    "The version of flanneld to run as a systemd service, which keeps its network configuration in etcd. Requires network.flannel and Docker.",
                     Scalars.TEXT,
                     Binaries::flanneld,
                     Binaries::flanneld)
             .key(
                     "packages",
                     "[kubernetes, flannel]",
-                    "Packages of the nodes' own repositories that bring the programs to /usr/bin. Needs programs: present.",
+                    "Packages from the nodes' own repositories that install the Kubernetes binaries in /usr/bin. Requires programs: present.",
                     new ListCodec<>(Scalars.TEXT),
                     Binaries::packages,
                     (b, names) -> b.packages(names.toArray(String[]::new)))
             .optional(
                     "signedIn",
                     "pki",
-                    "A folder on the machine that runs kha, for requests and the certificates that somebody else signs. Default: kha signs.",
+                    "For an external CA: a directory on the machine that runs kha. kha writes certificate signing requests there, and reads the signed certificates from there. Default: kha signs the certificates.",
                     Scalars.PATH,
                     Binaries::signedIn,
                     Binaries::signedIn);

@@ -13,8 +13,7 @@ final class CloudSettings {
             .optional(
                     "controller",
                     "cloud-controller-manager.yaml",
-                    "The manifest of the cloud-controller-manager: a file on the machine that runs kha, an http or https URL, or its text."
-                            + " Or its Helm chart, with the keys of a chart among the add-ons. Default: you install it, and an apply does not wait for it.",
+                    "The cloud controller manager to install. Give a manifest (a file on the machine that runs kha, an http or https URL, or inline YAML), or a Helm chart with the same keys as an add-on. Default: you install it, and an apply does not wait for it.",
                     new ControllerCodec(),
                     cloud -> Optional.of(cloud)
                             .filter(c -> c.controller().isPresent()
@@ -23,7 +22,7 @@ final class CloudSettings {
             .key(
                     "providerId",
                     "{worker-1: \"hcloud://4711\"}",
-                    "The ids of the nodes' machines, by the names of the hosts. Default: the controller looks for machines with these names.",
+                    "The provider ID of each node, keyed by host name. Default: the cloud controller manager looks up machines by node name.",
                     new MapCodec<>(Scalars.TEXT, host -> host + ": hcloud://4711"),
                     CloudProvider::providerIds,
                     CloudSettings::withIds);
@@ -35,7 +34,7 @@ final class CloudSettings {
                             CloudProvider.external(),
                             "external",
                             "{controller: cloud-controller-manager.yaml}",
-                            "A cloud whose controller runs in the cluster. All kubelets get --cloud-provider=external.",
+                            "An external cloud provider, with a cloud controller manager that runs in the cluster. All kubelets get --cloud-provider=external.",
                             new SectionCodec<>(EXTERNAL),
                             Function.identity(),
                             Function.identity()),

@@ -74,9 +74,9 @@ record ContentCodec<T>(
 
     private static Map<String, String> kinds() {
         var kinds = new LinkedHashMap<String, String>();
-        kinds.put("file", "A file on the machine that runs kha. Relative paths begin at the folder of this document.");
-        kinds.put("env", "An environment variable of the program that runs kha.");
-        kinds.put("secret", "The name of a secret that the program passes to Definition.read.");
+        kinds.put("file", "A file on the machine that runs kha. A relative path starts at the directory of the definition file that contains it.");
+        kinds.put("env", "An environment variable of the process that runs kha.");
+        kinds.put("secret", "The name of a secret that your Java application passes to Definition.read.");
         return kinds;
     }
 
@@ -146,7 +146,7 @@ record ContentCodec<T>(
         context.warning(
                 source,
                 ValueNames.what(source) + " is not available here, and was not checked",
-                "provide it for a plan or an apply");
+                "make it available before you plan or apply");
         // A key is checked together with its certificate, or with the other keys of its list.
         context.markInvalid(setting.where().replaceFirst("(?<=Ca|credentials)\\.\\w+$|\\[\\d+]$", ""));
         return UnreadSecrets.TEXT.getBytes(StandardCharsets.UTF_8);
@@ -170,7 +170,7 @@ record ContentCodec<T>(
                     (kind.equals("env") ? "environment variable" : kind) + " " + ValueNames.what(source) + " is empty",
                     file
                             ? "put the secret into the file, or correct the path"
-                            : "check its name, and that the program that runs kha may read it");
+                            : "check the name, and that the process that runs kha can read the value");
         }
         return !empty;
     }
@@ -220,13 +220,13 @@ record ContentCodec<T>(
                     context.error(
                             value,
                             "environment variable " + Shown.quoted(name) + " is not set",
-                            "set the variable for the program that runs kha, or correct its name");
+                            "set the variable in the environment that kha runs in, or correct its name");
                 } else if (text.get().indexOf('\ufffd') >= 0) {
                     context.error(
                             value,
                             "environment variable " + Shown.quoted(name)
-                                    + " has characters that the program's locale lacks",
-                            "start the program with LC_ALL=C.UTF-8, or use {file: PATH}");
+                                    + " has characters that the locale of the process cannot represent",
+                            "run kha with LC_ALL=C.UTF-8, or use {file: PATH}");
                     return Optional.empty();
                 }
                 return text.map(t -> t.getBytes(StandardCharsets.UTF_8));
@@ -241,7 +241,7 @@ record ContentCodec<T>(
         if (context.secrets().isEmpty()) {
             context.error(
                     value,
-                    "the program that runs kha provides no secrets",
+                    "{secret: NAME} cannot be used here. The application that runs kha provides no secrets",
                     "write {file: ...} or {env: ...}" + Remedy.SECRETS.in(context.wording));
             return Optional.empty();
         }

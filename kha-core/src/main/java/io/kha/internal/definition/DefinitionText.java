@@ -129,8 +129,7 @@ public final class DefinitionText {
     private static String withoutKeys(String text) {
         if (SecretRule.hasPrivateKey(text)) {
             throw ErrorCode.UNSUPPORTED.exception(
-                    "a flag or field of the cluster has a private key, which cannot be written into a"
-                            + " definition: give the program a file with the key");
+                    "a flag or field of the cluster has a private key, which cannot be written into a definition. Put the key in a file, and give the component the path of that file");
         }
         return text;
     }

@@ -11,32 +11,32 @@ final class DnsSettings {
     private static final Codec<List<String>> SERVERS = new ListCodec<>(Scalars.TEXT);
 
     static final Section<Dns, Dns> DNS = Section.of(Dns::defaults)
-            .optional("replicas", "3", "The number of pods. Default: 2.", Scalars.NUMBER, Dns::replicas, Dns::replicas)
+            .optional("replicas", "3", "The number of CoreDNS pods. Default: 2.", Scalars.NUMBER, Dns::replicas, Dns::replicas)
             .key(
                     "requests",
                     "{cpu: 200m, memory: 100Mi}",
-                    "What each pod requests of cpu, memory or ephemeral-storage. Default: 100m of cpu and 70Mi of memory.",
+                    "The resource requests of each CoreDNS pod: cpu, memory or ephemeral-storage. Default: 100m of cpu and 70Mi of memory.",
                     QUANTITIES,
                     Dns::requests,
                     Dns::requests)
             .key(
                     "limits",
                     "{memory: 300Mi}",
-                    "The limits of each pod. Default: 170Mi of memory.",
+                    "The resource limits of each CoreDNS pod. Default: 170Mi of memory.",
                     QUANTITIES,
                     Dns::limits,
                     Dns::limits)
             .key(
                     "upstream",
                     "[192.168.60.2, 192.168.60.3]",
-                    "The name servers for names outside the cluster, each as address or address:port. Default: those of the nodes.",
+                    "The upstream DNS servers for names outside the cluster, each as address or address:port. Default: the nodes' DNS servers.",
                     SERVERS,
                     dns -> dns.upstream(),
                     (dns, servers) -> dns.upstream(servers.toArray(String[]::new)))
             .key(
                     "zones",
                     "{corp.example: [192.168.70.2]}",
-                    "Further zones, each with its name servers.",
+                    "Additional DNS zones (stub domains), each with the DNS servers that CoreDNS forwards it to.",
                     new MapCodec<>(SERVERS, name -> name + ": [192.168.70.2]"),
                     Dns::zones,
                     DnsSettings::withZones);

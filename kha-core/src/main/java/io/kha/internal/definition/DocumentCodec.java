@@ -14,7 +14,7 @@ final class DocumentCodec implements Codec<String> {
     public Optional<String> read(Value value, String example, ReadContext context) {
         var text = text(value, example, context);
         if (text.filter(String::isBlank).isPresent()) {
-            context.error(value, "the document is empty", "put the document there, or " + Meant.REMOVE);
+            context.error(value, "the document is empty", "add the document's content, or " + Meant.REMOVE);
             return Optional.empty();
         }
         return text;
@@ -30,7 +30,7 @@ final class DocumentCodec implements Codec<String> {
         var file = Meant.text(value).matches("\\S*[./]\\S+") ? Meant.text(value) : "PATH";
         context.error(
                 value,
-                "the value is neither a file nor a text of several lines",
+                "the value is neither a file reference nor a multi-line YAML document",
                 Meant.declines(value)
                         ? Meant.REMOVE
                         : Meant.write(value, example, "{file: " + file + "}")

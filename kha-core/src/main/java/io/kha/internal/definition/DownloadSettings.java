@@ -12,14 +12,14 @@ final class DownloadSettings {
             .optional(
                     "mirror",
                     "https://files.example.org",
-                    "A mirror with the folders dl.k8s.io, github.com, get.helm.sh and helm.cilium.io. Default: these sites themselves.",
+                    "The URL of a download mirror that has the directories dl.k8s.io, github.com, get.helm.sh and helm.cilium.io. Default: kha downloads from these sites directly.",
                     Scalars.TEXT,
                     downloads -> downloads.mirror(),
                     (downloads, address) -> downloads.mirror(address))
             .key(
                     "sites",
                     "{github.com: \"https://files.example.org/github\"}",
-                    "The mirrors of single sites. They go before mirror.",
+                    "A mirror URL for each individual download site. An entry here takes precedence over downloads.mirror.",
                     new MapCodec<>(Scalars.TEXT, site -> Shown.plain(site) + ": https://files.example.org/site"),
                     Downloads::sites,
                     (downloads, sites) -> with(downloads, sites, Downloads::site))
@@ -40,28 +40,28 @@ final class DownloadSettings {
             .optional(
                     "proxy",
                     "http://proxy.example.org:3128",
-                    "The proxy of the machine that runs kha. That of the hosts is system.proxy.",
+                    "The HTTP proxy for downloads on the machine that runs kha. The proxy for the hosts is system.proxy.",
                     AccessSettings.PROXY,
                     Downloads::proxy,
                     Downloads::proxy)
             .key(
                     "versions",
                     "{etcd: 3.6.14}",
-                    "The versions of etcd, cni, crictl, containerd, runc and helm. Default: those that kha chooses for the Kubernetes release.",
+                    "The versions of etcd, cni, crictl, containerd, runc and helm to download. Default: versions that kha chooses for the Kubernetes release.",
                     new MapCodec<>(Scalars.TEXT, component -> Shown.plain(component) + ": 1.2.3"),
                     Downloads::versions,
                     (downloads, versions) -> with(downloads, versions, Downloads::version))
             .key(
                     "digests",
                     "{get.helm.sh/helm-v4.2.0-linux-arm64.tar.gz: " + DIGEST + "}",
-                    "The SHA-256 of files, by their addresses at the projects' own sites. Default: the digest that kha knows, else that of the project's checksum file.",
+                    "The expected SHA-256 digest of each download, keyed by the file's original URL, not the mirror's. Default: the digest pinned in kha, or else the digest in the project's checksum file.",
                     new MapCodec<>(Scalars.TEXT, file -> Shown.plain(file) + ": " + DIGEST),
                     Downloads::digests,
                     (downloads, digests) -> with(downloads, digests, Downloads::digest))
             .optional(
                     "bundle",
                     "prod.bundle",
-                    "A file that `kha bundle` has written. Programs, images, charts and the manifests of URLs then come from it.",
+                    "For air-gapped sites: a file written by `kha bundle`. kha then reads binaries, images, charts and remote manifests from this file.",
                     Scalars.PATH,
                     downloads -> downloads.bundle(),
                     (downloads, file) -> downloads.bundle(file));

@@ -32,7 +32,7 @@ final class EndpointSettings {
             .key(
                     "image",
                     Nginx.IMAGE,
-                    "The image of the container, a full name with a tag. Default: " + Nginx.IMAGE + ".",
+                    "The nginx container image, as a full name with a tag. Default: " + Nginx.IMAGE + ".",
                     TEXT,
                     Nginx::image,
                     Nginx::image);
@@ -41,22 +41,22 @@ final class EndpointSettings {
                     "",
                     "vip",
                     "192.168.60.80",
-                    "A free address that kha moves between the masters, with or without a prefix length.",
+                    "A virtual IP (VIP): an unused address that keepalived moves between the masters. A prefix length is optional.",
                     TEXT,
                     Vip::notation,
                     Endpoint::vip)
             .key(
                     "on",
                     "eth0",
-                    "The masters' network interface for the address. Default: the interface with the host's own address.",
+                    "The masters' network interface for the virtual IP. Default: the interface with the host's own address.",
                     TEXT,
                     Vip::interfaceName,
                     Vip::on)
-            .key("port", "8443", "The port of the API at this address. Default: 8443.", NUMBER, Vip::port, Vip::port)
+            .key("port", "8443", "The port of the Kubernetes API on the virtual IP. Default: 8443.", NUMBER, Vip::port, Vip::port)
             .key(
                     "healthPort",
                     "8442",
-                    "The port at which keepalived asks the load balancer whether it works. Default: 8442.",
+                    "The port on which keepalived checks the health of the nginx load balancer. Default: 8442.",
                     NUMBER,
                     Vip::healthPort,
                     Vip::healthPort)
@@ -70,7 +70,7 @@ final class EndpointSettings {
             .key(
                     "nginx",
                     "{mode: packaged}",
-                    "The load balancer behind the address.",
+                    "The nginx load balancer behind the virtual IP.",
                     new SectionCodec<>(NGINX),
                     Vip::loadBalancer,
                     (vip, nginx) -> vip.nginx(old -> nginx));
@@ -79,14 +79,14 @@ final class EndpointSettings {
                     Endpoint.nodeProxy().port(),
                     "nodeProxy",
                     "8443",
-                    "The port at 127.0.0.1 of a proxy that kha runs on every node. The word nodeProxy alone means 8443.",
-                    new AdvisingCodec<>(NUMBER, "this key takes the proxy's port", EndpointSettings::switched),
+                    "Runs a local load balancer for the API servers on every node, on this port of 127.0.0.1. Writing only the word nodeProxy as the endpoint selects port 8443.",
+                    new AdvisingCodec<>(NUMBER, "nodeProxy expects the port number of the proxy", EndpointSettings::switched),
                     NodeProxy::port,
                     port -> Endpoint.nodeProxy().port(port))
             .key(
                     "nginx",
                     "{mode: packaged}",
-                    "The proxy's nginx.",
+                    "The nginx that serves as the local load balancer on every node.",
                     new SectionCodec<>(NGINX),
                     NodeProxy::loadBalancer,
                     (proxy, nginx) -> proxy.nginx(old -> nginx));

@@ -18,21 +18,21 @@ final class EtcdSettings {
             .required(
                     "authority",
                     "{file: etcd-ca.crt}",
-                    "The certificate of the authority that has signed the members' certificates.",
+                    "The certificate of the CA that signed the etcd members' certificates.",
                     ContentCodec.CERTIFICATE,
                     Credentials::authority,
                     (all, authority) -> new Credentials(authority, all.certificate(), all.key(), ""))
             .required(
                     "certificate",
                     "{file: etcd-client.crt}",
-                    "The apiservers' client certificate.",
+                    "The client certificate that the API servers present to etcd.",
                     ContentCodec.CERTIFICATE,
                     Credentials::certificate,
                     (all, certificate) -> new Credentials(all.authority(), certificate, all.key(), ""))
             .required(
                     "key",
                     "{file: etcd-client.key}",
-                    "Where the client's private key is. The key itself is not allowed here.",
+                    "The source of the client certificate's private key, such as {file: PATH}. The key itself must not be written here.",
                     ContentCodec.KEY,
                     Credentials::key,
                     (all, key) -> new Credentials(all.authority(), all.certificate(), key, ""));
@@ -42,35 +42,35 @@ final class EtcdSettings {
             .required(
                     "endpoints",
                     "[https://192.168.60.21:2379]",
-                    "The members' URLs for clients.",
+                    "The client URLs of the etcd members.",
                     new ListCodec<>(TEXT),
                     ExistingEtcd::endpoints,
                     (etcd, urls) -> etcd.endpoints(urls.toArray(String[]::new)))
             .optional(
                     "credentials",
                     "{authority: {file: etcd-ca.crt}, certificate: {file: etcd-client.crt}, key: {file: etcd-client.key}}",
-                    "What kha sends to the masters. Default: the files that a master has already.",
+                    "The CA certificate, client certificate and key for etcd, which kha uploads to the masters. Default: the files that a master already has.",
                     new SectionCodec<>(CREDENTIALS),
                     ExistingEtcd::credentials,
                     (etcd, all) -> etcd.credentials(all.authority(), all.certificate(), all.key()))
             .key(
                     "caFile",
                     "/etc/ssl/etcd/ca.pem",
-                    "Where the masters have etcd's authority. Default: /etc/kubernetes/pki/existing-etcd/ca.crt.",
+                    "The path of the etcd CA certificate on the masters. Default: /etc/kubernetes/pki/existing-etcd/ca.crt.",
                     TEXT,
                     ExistingEtcd::caFile,
                     ExistingEtcd::caFile)
             .key(
                     "certFile",
                     "/etc/ssl/etcd/client.pem",
-                    "Where the masters have the client's certificate. Default: /etc/kubernetes/pki/existing-etcd/client.crt.",
+                    "The path of the etcd client certificate on the masters. Default: /etc/kubernetes/pki/existing-etcd/client.crt.",
                     TEXT,
                     ExistingEtcd::certFile,
                     ExistingEtcd::certFile)
             .key(
                     "keyFile",
                     "/etc/ssl/etcd/client-key.pem",
-                    "Where the masters have the client's key. Default: /etc/kubernetes/pki/existing-etcd/client.key.",
+                    "The path of the etcd client key on the masters. Default: /etc/kubernetes/pki/existing-etcd/client.key.",
                     TEXT,
                     ExistingEtcd::keyFile,
                     ExistingEtcd::keyFile);
@@ -79,14 +79,14 @@ final class EtcdSettings {
             .optional(
                     "existing",
                     "{endpoints: [https://192.168.60.21:2379]}",
-                    "An etcd that kha does not run. No other key of etcd applies then.",
+                    "An external etcd cluster that you manage yourself. With this key, no other key under etcd applies.",
                     new SectionCodec<>(EXISTING),
                     Etcd::existing,
                     (etcd, existing) -> Etcd.existing(any -> existing))
             .key(
                     "stacked",
                     "true",
-                    "Whether kubeadm runs etcd, as a static pod on every master. Only dataDir and extraArgs apply then. Default: false.",
+                    "Whether kubeadm runs etcd as a static pod on every master (stacked etcd). With stacked etcd, the only other etcd keys that apply are dataDir and extraArgs. Default: false.",
                     Scalars.SWITCH,
                     Etcd::isStacked,
                     // Beside existing, the other kind stays as a setting that the check refuses.
@@ -102,7 +102,7 @@ final class EtcdSettings {
             .optional(
                     "mode",
                     "unit",
-                    "How members run: in Docker containers, or as systemd units. Default: container if the runtime is Docker, otherwise unit.",
+                    "How etcd members run: in Docker containers, or as systemd units. Default: container if the runtime is Docker, otherwise unit.",
                     word(m -> m.name().toLowerCase(Locale.ROOT), Etcd.Mode.CONTAINER, Etcd.Mode.UNIT),
                     etcd -> Section.unless(etcd.mode(), Etcd.Mode.AUTO),
                     (etcd, mode) -> mode == Etcd.Mode.CONTAINER ? etcd.container() : etcd.unit())
@@ -116,35 +116,35 @@ final class EtcdSettings {
             .optional(
                     "programs",
                     "etcd-v3.6.14-linux-amd64",
-                    "A folder with etcd and etcdctl on the machine that runs kha. Only for members that run as units.",
+                    "A directory with the etcd and etcdctl binaries on the machine that runs kha. Only for etcd members that run as systemd units.",
                     PATH,
                     Etcd::programs,
                     Etcd::programs)
             .key(
                     "dataDir",
                     "/var/lib/etcd",
-                    "The folder for the data on every member's host. Default: /var/lib/etcd.",
+                    "The data directory of each etcd member. Default: /var/lib/etcd.",
                     TEXT,
                     Etcd::dataDir,
                     Etcd::dataDir)
             .key(
                     "clientPort",
                     "2379",
-                    "The port for clients. Default: 2379.",
+                    "The port on which etcd serves clients. Default: 2379.",
                     NUMBER,
                     Etcd::clientPort,
                     Etcd::clientPort)
             .key(
                     "peerPort",
                     "2380",
-                    "The port for other members. Default: 2380.",
+                    "The port for traffic between etcd members. Default: 2380.",
                     NUMBER,
                     Etcd::peerPort,
                     Etcd::peerPort)
             .key(
                     "extraArgs",
                     "{snapshot-count: 5000}",
-                    "Further flags of etcd, with names without leading dashes.",
+                    "Additional etcd flags. Write their names without leading dashes.",
                     MapCodec.FLAGS,
                     Etcd::extraArgs,
                     Etcd::extraArgs);

@@ -20,7 +20,7 @@ final class FileSettings {
             "",
             "text",
             "\"KEY=value\\n\"",
-            "The text of the file, which plans show.",
+            "The content of the file, written inline. Plans show this content.",
             Scalars.FLAG,
             file -> ((Content.Text) file.content()).text(),
             ConfigFile::text);
@@ -29,7 +29,7 @@ final class FileSettings {
             .required(
                     "file",
                     "webhook.yaml",
-                    "A text file on the machine that runs kha, which plans show.",
+                    "A text file to copy from the machine that runs kha. Plans show its content.",
                     Scalars.PATH,
                     file -> Path.of(""), // it is written as its text
                     (none, path) -> ConfigFile.file(path));
@@ -38,7 +38,7 @@ final class FileSettings {
             Secret.of(""),
             "secret",
             "{file: webhook.conf}",
-            "Where the content is, which no output shows.",
+            "The source of secret content, such as {file: PATH}. kha never prints this content.",
             new ContentCodec<Secret>(true, Secret::of, secret -> ""),
             file -> ((Content.Hidden) file.content()).secret(),
             ConfigFile::secret);
@@ -57,49 +57,49 @@ final class FileSettings {
                     "",
                     "issuer",
                     "https://login.example.org",
-                    "The issuer's https URL, exactly as in the claim iss of its tokens.",
+                    "The https URL of the OIDC issuer, exactly as in the iss claim of its tokens.",
                     TEXT,
                     Oidc::issuer,
                     Oidc::issuer)
             .required(
                     "clientId",
                     "kubernetes",
-                    "The client for which tokens must be issued.",
+                    "The OIDC client ID that tokens must be issued for.",
                     TEXT,
                     Oidc::clientId,
                     Oidc::clientId)
             .key(
                     "ca",
                     "{file: login-ca.crt}",
-                    "The authorities of the issuer's certificate. Default: those that the masters trust.",
+                    "The CA certificates that verify the OIDC issuer's TLS certificate. Default: the CAs that the masters trust.",
                     ContentCodec.CERTIFICATE,
                     Oidc::ca,
                     Oidc::ca)
             .key(
                     "usernameClaim",
                     "email",
-                    "The claim with the user's name. Default: sub.",
+                    "The token claim to use as the user name. Default: sub.",
                     TEXT,
                     Oidc::usernameClaim,
                     Oidc::usernameClaim)
             .key(
                     "usernamePrefix",
                     "\"oidc:\"",
-                    "What is put before users' names; \"-\" for nothing. Default: nothing for the claim email, otherwise the URL and #.",
+                    "The prefix that is added to user names, or \"-\" for no prefix. Default: none if usernameClaim is email, otherwise the issuer URL followed by #.",
                     TEXT,
                     Oidc::usernamePrefix,
                     Oidc::usernamePrefix)
             .key(
                     "groupsClaim",
                     "groups",
-                    "The claim with the user's groups. Default: none.",
+                    "The token claim that lists the user's groups. Default: none.",
                     TEXT,
                     Oidc::groupsClaim,
                     Oidc::groupsClaim)
             .key(
                     "groupsPrefix",
                     "\"oidc:\"",
-                    "What is put before the names of groups. Default: nothing.",
+                    "The prefix that is added to group names. Default: none.",
                     TEXT,
                     Oidc::groupsPrefix,
                     Oidc::groupsPrefix);
@@ -120,7 +120,7 @@ final class FileSettings {
         return section.key(
                 name,
                 "{webhook.yaml: {file: webhook.yaml}}",
-                "The files of this program, by their names. Flags name them as " + Kubeadm.path(program, "NAME") + ".",
+                "Files for this component, keyed by file name. In a flag, refer to a file as " + Kubeadm.path(program, "NAME") + ".",
                 FILES,
                 kubeadm -> kubeadm.files(program),
                 (kubeadm, files) ->

@@ -10,14 +10,14 @@ final class HardeningSettings {
             .key(
                     "podSecurity",
                     "restricted",
-                    "The pod security standard of namespaces that name none: baseline, restricted or privileged. Default: baseline.",
+                    "The Pod Security Standard for namespaces that do not set one: baseline, restricted or privileged. Default: baseline.",
                     Scalars.TEXT,
                     Hardening::podSecurity,
                     Hardening::podSecurity)
             .key(
                     "exempt",
                     "[monitoring]",
-                    "Further namespaces without a pod security standard, beside kube-system and those of the network and the cloud's controller.",
+                    "Additional namespaces that are exempt from the Pod Security Standard. kube-system and the namespaces of the CNI plugin and the cloud controller manager are always exempt.",
                     new ListCodec<>(Scalars.TEXT),
                     Hardening::exempt,
                     (hardening, namespaces) -> hardening.exempt(namespaces.toArray(String[]::new)));

@@ -24,7 +24,7 @@ final class HostSettings {
             .key(
                     "name",
                     "m1",
-                    "The name of the node in the cluster. With a range of addresses, it needs a range of the same length. Default: the DNS name, or derived from the address, such as ip-192-168-60-71.",
+                    "The node name in the cluster. If the address is a range, the name must be a range of the same length. Default: the DNS name, or a name derived from the address, such as ip-192-168-60-71.",
                     TEXT,
                     it -> it.host.name(),
                     (it, name) -> new Entry(new Host(name, it.host.address(), it.host.port()), it.ssh))
@@ -38,7 +38,7 @@ final class HostSettings {
             .key(
                     "ssh",
                     "{address: 203.0.113.71}",
-                    "In what the host's login differs from its pool's and the cluster's.",
+                    "SSH settings for this host. They override the SSH settings of the pool and of the cluster.",
                     SshSettings.OF_HOST,
                     Entry::ssh,
                     (it, ssh) -> new Entry(it.host, ssh));

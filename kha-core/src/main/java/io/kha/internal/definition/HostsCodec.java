@@ -32,7 +32,7 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
             var word = host.equals(Host.of(host.address())) ? host.address() : host.name();
             if (!entry.ssh().isEmpty()
                     && !context.logins.computeIfAbsent(word, any -> entry.ssh()).equals(entry.ssh())) {
-                context.error(value, Shown.plain(word) + " has two different logins", "give it ssh in one place only");
+                context.error(value, Shown.plain(word) + " is listed twice with different SSH settings", "set ssh for this host in one place only");
             }
         }
         return entries.map(all -> all.stream().map(Entry::host).toList());
@@ -108,7 +108,7 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
         if (addresses.size() != names.size()) {
             context.error(
                     item,
-                    "the number of addresses is " + addresses.size() + ", but that of names is " + names.size(),
+                    "the number of addresses is " + addresses.size() + ", but the number of names is " + names.size(),
                     "give both a range of the same length, such as w[1:3] for 10.0.0.[11:13]");
             return List.of();
         }

@@ -17,84 +17,84 @@ final class KubeadmSettings {
             .key(
                     "ignorePreflight",
                     "[Swap]",
-                    "The preflight checks of kubeadm whose errors are ignored.",
+                    "The kubeadm preflight checks to ignore errors from, as with kubeadm's --ignore-preflight-errors.",
                     new ListCodec<>(TEXT),
                     Kubeadm::ignorePreflight,
                     (kubeadm, checks) -> kubeadm.ignorePreflight(checks.toArray(String[]::new)))
             .key(
                     "certSans",
                     "[api.example.org]",
-                    "Further addresses and DNS names for the apiservers' certificates.",
+                    "Additional addresses and DNS names (subject alternative names) for the API server certificates.",
                     new ListCodec<>(TEXT),
                     Kubeadm::certSans,
                     (kubeadm, sans) -> kubeadm.certSans(sans.toArray(String[]::new)))
             .key(
                     "bindPort",
                     "6443",
-                    "The port on which the apiserver listens on every master. Default: 6443.",
+                    "The port on which the API server listens on every master. Default: 6443.",
                     NUMBER,
                     Kubeadm::bindPort,
                     Kubeadm::bindPort)
             .optional(
                     "timeout",
                     "15m",
-                    "For slow hosts: how long kubeadm waits for each thing, such as the control plane. From 5m to 30m. Default: kubeadm's own limits, such as 4m for the control plane.",
+                    "How long each of kubeadm's waits may last, such as the wait for the control plane. Raise it for slow hosts, to between 5m and 30m. Default: kubeadm's own timeouts, such as 4m for the control plane.",
                     Scalars.TIME_SPAN,
                     Kubeadm::timeout,
                     Kubeadm::timeout)
             .optional(
                     "certificatesDir",
                     "/etc/kubernetes/ssl",
-                    "Another folder for kubeadm's certificates, to which /etc/kubernetes/pki is a link then.",
+                    "A different directory for kubeadm's certificates. /etc/kubernetes/pki becomes a symbolic link to this directory.",
                     TEXT,
                     Kubeadm::certificatesDir,
                     Kubeadm::certificatesDir)
             .key(
                     "extraArgs",
                     "{apiserver: {v: 4}}",
-                    "Further flags of Kubernetes' programs, with names without leading dashes.",
+                    "Additional flags for the Kubernetes components, such as feature-gates. Write their names without leading dashes.",
                     new SectionCodec<>(EXTRA_ARGS),
                     kubeadm -> copied(kubeadm, Kubeadm.defaults()),
                     (kubeadm, args) -> copied(args, kubeadm))
             .key(
                     "extraVolumes",
                     "{apiserver: [{hostPath: /etc/oidc, mountPath: /etc/oidc}]}",
-                    "Further files and folders of the masters that the control plane's pods see.",
+                    "Additional files and directories of the masters to mount into the control plane's static pods.",
                     new SectionCodec<>(VolumeSettings.VOLUMES),
                     kubeadm -> VolumeSettings.copied(kubeadm, Kubeadm.defaults()),
                     (kubeadm, volumes) -> VolumeSettings.copied(volumes, kubeadm))
             .key(
                     "auditPolicy",
                     "{file: audit.yaml}",
-                    "The policy of the apiservers' audit log. Default: no audit log.",
+                    "The audit policy of the API servers. Setting a policy turns audit logging on. Default: no audit log.",
                     new DocumentCodec(),
                     Kubeadm::auditPolicy,
                     Kubeadm::auditPolicy)
             .key(
                     "files",
                     "{apiserver: {webhook.yaml: {file: webhook.yaml}}}",
-                    "Files for the programs of the control plane.",
+                    "Files that kha writes on the masters for the control plane components to read.",
                     new SectionCodec<>(FileSettings.OF_PROGRAMS),
                     kubeadm -> FileSettings.copied(kubeadm, Kubeadm.defaults()),
                     (kubeadm, files) -> FileSettings.copied(files, kubeadm))
             .optional(
                     "oidc",
                     "{issuer: \"https://login.example.org\", clientId: kubernetes}",
-                    "An OpenID Connect issuer whose tokens log people in.",
+                    "OpenID Connect (OIDC) authentication for users of the Kubernetes API.",
                     new SectionCodec<>(FileSettings.OIDC),
                     Kubeadm::oidc,
                     Kubeadm::oidc)
             .key(
                     "authenticationConfig",
                     "{file: authentication.yaml}",
-                    "The apiservers' AuthenticationConfiguration, in place of oidc.",
+                    "The AuthenticationConfiguration of the API servers. Use either this key or oidc.",
                     new DocumentCodec(),
                     Kubeadm::authenticationConfig,
                     Kubeadm::authenticationConfig)
             .key(
                     "admissionConfig",
                     "{file: admission.yaml}",
-                    "The apiservers' AdmissionConfiguration.",
+                    "The AdmissionConfiguration of the API servers.",
                     new DocumentCodec(),
                     Kubeadm::admissionConfig,
                     Kubeadm::admissionConfig)
@@ -108,45 +108,45 @@ final class KubeadmSettings {
             .key(
                     "apiserverProxy",
                     "true",
-                    "Whether apiservers use system.proxy, as for an issuer of tokens that masters do not reach directly. Default: false.",
+                    "Whether the API servers use the HTTP proxy in system.proxy, for example to reach an OIDC issuer. Default: false.",
                     Scalars.SWITCH,
                     Kubeadm::hasApiserverProxy,
                     Kubeadm::apiserverProxy)
             .key(
                     "patches",
                     "{kube-apiserver.yaml: {file: kube-apiserver.yaml}}",
-                    "kubeadm's patches of the control plane's static pods, by the names of their files: TARGET[SUFFIX][+strategic|+merge|+json].yaml.",
+                    "kubeadm patches for the control plane's static pods, keyed by file name: TARGET[SUFFIX][+strategic|+merge|+json].yaml.",
                     new MapCodec<>(new DocumentCodec(), name -> Shown.plain(name) + ": {file: PATH}"),
                     Kubeadm::patches,
                     Kubeadm::patches)
             .key(
                     "encryptionKeys",
                     "[{file: secrets.key}]",
-                    "Where the keys for Secrets in etcd are, each 32 bytes in base64. The first key encrypts.",
+                    "The sources of the keys that encrypt Secrets at rest in etcd. Each key is 32 bytes in base64. The first key encrypts new data, and all keys can decrypt.",
                     new ListCodec<>(new ContentCodec<Secret>(true, Secret::of, key -> "")),
                     Kubeadm::encryptionKeys,
                     (kubeadm, keys) -> kubeadm.encryptionKeys(keys.toArray(Secret[]::new)))
             .key(
                     "kubelet",
                     "{maxPods: 200}",
-                    "Fields of the KubeletConfiguration that override kha's own.",
+                    "KubeletConfiguration fields for all nodes. They override kha's defaults. kha warns about unknown fields and values of the wrong type.",
                     FieldsCodec.CODEC,
                     Kubeadm::kubelet,
                     Kubeadm::kubelet)
             .key(
                     "kubeProxy",
                     "{mode: ipvs}",
-                    "Fields of the KubeProxyConfiguration that override kha's own.",
+                    "KubeProxyConfiguration fields, such as mode. They override kha's defaults.",
                     new AdvisingCodec<>(
                             FieldsCodec.CODEC,
-                            "this key has kube-proxy's settings, and cannot switch it off",
+                            "kubeProxy holds the settings of kube-proxy, and cannot turn kube-proxy off",
                             Meant::noKubeProxy),
                     Kubeadm::kubeProxy,
                     Kubeadm::kubeProxy)
             .key(
                     "kubectlUsers",
                     "[root]",
-                    "Users of the masters that get an administrator's kubeconfig as ~/.kube/config.",
+                    "Linux users on the masters who get an admin kubeconfig in ~/.kube/config.",
                     new ListCodec<>(TEXT),
                     Kubeadm::kubectlUsers,
                     (kubeadm, users) -> kubeadm.kubectlUsers(users.toArray(String[]::new)));
@@ -157,7 +157,7 @@ final class KubeadmSettings {
         return section.key(
                 name,
                 "{v: 4}",
-                "The flags of this program.",
+                "Additional flags for this component.",
                 MapCodec.FLAGS,
                 kubeadm -> kubeadm.extraArgs(component),
                 (kubeadm, args) -> kubeadm.extraArgs(component, args));

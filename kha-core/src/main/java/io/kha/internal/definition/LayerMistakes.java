@@ -19,7 +19,7 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
         documents.stream()
                 .filter(document -> document.fields().isEmpty())
                 .forEach(document ->
-                        context.warning(document, "the file has no settings", "check that it is the right one"));
+                        context.warning(document, "the file has no settings", "check that this is the right file"));
         var names = having("name");
         var masters = having("masters");
         if (names.isEmpty() || masters.isEmpty()) {
@@ -40,14 +40,14 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
                     .filter(value -> theirs.contains(value.position().layer()))
                     .forEach(value -> context.error(
                             value,
-                            "the cluster " + name(named) + " would inherit this from the cluster " + name(other.get()),
+                            "the cluster " + name(named) + " would inherit this setting from the cluster " + name(other.get()),
                             "set it in " + documents.get(named).position().layer() + ", or remove it there with null"));
         }
         if (named < hosted && masters.stream().anyMatch(i -> last < i && i < hosted)) {
             context.error(
                     Objects.requireNonNull(documents.get(hosted).fields().get("masters")),
-                    "these replace the masters of the cluster " + name(named) + ", but inherit its name",
-                    "give this file a name too: another one for another cluster, or else the same");
+                    "this file replaces the masters of the cluster " + name(named) + ", but would inherit its name",
+                    "set name in this file too: use a new name for a different cluster, or repeat the name for the same cluster");
         }
         Stream.of("kubernetes", "network")
                 .flatMap(key -> having(key).stream().limit(1))
@@ -57,8 +57,8 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
     }
 
     private void swapped(Value.Fields own, Value.Fields base) {
-        var what = "this file looks like the base, but comes later, so its settings win";
-        var remedy = "give it first, or name it by extends in " + own.position().layer();
+        var what = "this file looks like the base file, but is given later. Its settings would override the cluster's own file";
+        var remedy = "give the base file first; or refer to it with extends in " + own.position().layer();
         if (Collections.disjoint(own.fields().keySet(), base.fields().keySet())) {
             context.warning(base, what, remedy);
         } else {

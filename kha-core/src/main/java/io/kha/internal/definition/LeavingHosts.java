@@ -31,7 +31,7 @@ record LeavingHosts(List<Value.Fields> documents, ReadContext context) {
                 entry,
                 Shown.quoted(address(host)) + " leaves the cluster, although "
                         + host.position().layer() + " lists it",
-                "remove this entry once the host is gone, or it keeps a new host of that name or address out");
+                "remove this entry from leaving once the host is gone, because it would keep a new host with that name or address from joining");
         if (entry instanceof Value.Fields own && host instanceof Value.Fields listed) {
             listed.fields().forEach(own.fields()::putIfAbsent);
         }

@@ -13,21 +13,21 @@ final class MaintenanceSettings {
                     Duration.ofHours(1),
                     "every",
                     "30m",
-                    "The time between two snapshots of a member: whole minutes that divide an hour, or whole hours that divide a day.",
+                    "The interval between snapshots on each etcd member. Use whole minutes that divide an hour, such as 15m, or whole hours that divide a day, such as 6h.",
                     Scalars.TIME_SPAN,
                     (SnapshotTimer timer) -> timer.every(),
                     interval -> SnapshotTimer.every(interval))
             .key(
                     "keep",
                     "5",
-                    "How many snapshots each member keeps. Default: 5.",
+                    "How many snapshots each etcd member keeps. Default: 5.",
                     Scalars.NUMBER,
                     SnapshotTimer::keep,
                     SnapshotTimer::keep)
             .optional(
                     "folder",
                     "/srv/snapshots",
-                    "The folder in which each member makes a folder for its snapshots. Default: they are in /var/lib/kha/backups/timer.",
+                    "A directory on the etcd hosts. Each etcd member writes its snapshots to a subdirectory of it. Default: snapshots are kept in /var/lib/kha/backups/timer.",
                     Scalars.TEXT,
                     SnapshotTimer::folder,
                     SnapshotTimer::folder);
@@ -46,7 +46,7 @@ final class MaintenanceSettings {
                             "true",
                             "command",
                             "mountpoint /data",
-                            "A command that bash runs as root on the node. It passes with the exit status 0.",
+                            "A command that bash runs as root on the node. The gate passes when the command exits with status 0.",
                             Scalars.TEXT,
                             Gate::text,
                             Gate::command)),
@@ -56,7 +56,7 @@ final class MaintenanceSettings {
                             Gate.job(""),
                             "job",
                             "storage-check.yaml",
-                            "The file or the text of a Job's manifest. It passes when a copy of the Job completes.",
+                            "A Job manifest, as a file or inline YAML. kha runs a copy of the Job, and the gate passes when that copy completes.",
                             JOB,
                             gate -> gate.timeout(Gate.command("").timeout()),
                             gate -> gate)),
@@ -66,7 +66,7 @@ final class MaintenanceSettings {
                             Duration.ofMinutes(1),
                             "pause",
                             "2m",
-                            "A time to wait.",
+                            "A fixed time to wait before kha continues.",
                             Scalars.TIME_SPAN,
                             gate -> gate.timeout(),
                             Gate::pause)),
@@ -76,7 +76,7 @@ final class MaintenanceSettings {
                             "code",
                             "code",
                             "alerts",
-                            "The name of a gate that a Java program gives. Without that program, plans that need the gate are refused.",
+                            "The name of a gate that a Java application implements. Outside that application, kha refuses any plan that needs the gate.",
                             Scalars.TEXT,
                             Gate::text,
                             Gate::withoutCode)))));
@@ -85,7 +85,7 @@ final class MaintenanceSettings {
             .key(
                     "maxUnavailable",
                     "25%",
-                    "How many workers may be out of service at once: a number or a share. Default: 1.",
+                    "How many workers may be out of service at once, as a number or a percentage. Default: 1.",
                     Scalars.TEXT,
                     Maintenance::maxUnavailable,
                     Maintenance::maxUnavailable)
@@ -99,14 +99,14 @@ final class MaintenanceSettings {
             .key(
                     "upgradeThrough",
                     "[1.35.6]",
-                    "The releases that an upgrade over several minor versions goes through. Default: the newest that kha knows of each.",
+                    "The intermediate Kubernetes releases for an upgrade across several minor versions. Default: the newest patch release that kha knows of each minor version.",
                     new ListCodec<>(Scalars.TEXT),
                     Maintenance::upgradeThrough,
                     Maintenance::upgradeThrough)
             .key(
                     "acceptPdbs",
                     "[shop/postgres-main-pdb]",
-                    "PodDisruptionBudgets that an operator resolves during a drain, as namespace/name. They refuse no plan; drains still respect them.",
+                    "PodDisruptionBudgets, as namespace/name, that should not make kha refuse a plan although they allow no eviction. Use this when an operator moves the pods during a drain. Drains still respect these PDBs.",
                     new ListCodec<>(Scalars.TEXT),
                     Maintenance::acceptPdbs,
                     Maintenance::acceptPdbs)
@@ -120,28 +120,28 @@ final class MaintenanceSettings {
             .key(
                     "beforeDrain",
                     "[{pause: 30s}]",
-                    "Gates that have to pass before each node is drained. Default: none.",
+                    "Gates (your own checks) that must pass before each node is drained. Default: none.",
                     GATES,
                     m -> m.beforeDrain(),
                     Maintenance::beforeDrain)
             .key(
                     "afterReturn",
                     "[{command: mountpoint /data}]",
-                    "Gates that have to pass when a drained node is back. Default: none.",
+                    "Gates (your own checks) that must pass after a drained node is back in service. Default: none.",
                     GATES,
                     m -> m.afterReturn(),
                     Maintenance::afterReturn)
             .optional(
                     "hostUpdate",
                     "2026-12",
-                    "A name for an update of all hosts. A host that has not had this update is drained, updated, and rebooted if needed.",
+                    "A name of your choice for a round of operating system updates. Each host that has not had the update with this name is drained, updated, and rebooted if needed. Change the name to start another round.",
                     Scalars.TEXT,
                     Maintenance::hostUpdate,
                     Maintenance::hostUpdate)
             .optional(
                     "snapshots",
                     "{every: 30m}",
-                    "Snapshots that every member of etcd takes by a timer. Default: none.",
+                    "Scheduled etcd snapshots, which a systemd timer takes on every etcd member. Default: none.",
                     new SectionCodec<>(SNAPSHOTS),
                     Maintenance::snapshots,
                     Maintenance::snapshots);
@@ -158,7 +158,7 @@ final class MaintenanceSettings {
                 section.key(
                         "timeout",
                         "30m",
-                        "For how long the gate is tried on each node. Default: 10m.",
+                        "How long kha keeps trying the gate on each node. Default: 10m.",
                         Scalars.TIME_SPAN,
                         Gate::timeout,
                         Gate::timeout));

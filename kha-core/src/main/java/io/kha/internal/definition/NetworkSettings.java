@@ -22,16 +22,14 @@ final class NetworkSettings {
                     .required(
                             "manifest",
                             "calico.yaml",
-                            "The manifest of a network, such as Calico's or Cilium's: a file on the machine that runs kha, an http or https"
-                                    + " URL, or its text.",
+                            "The manifest of a CNI plugin, such as Calico or Cilium: a file on the machine that runs kha, an http or https URL, or inline YAML.",
                             ManifestCodec.NETWORK,
                             cni -> cni,
                             (none, given) -> given)
                     .required(
                             "podSubnet",
                             "10.244.0.0/16",
-                            "The pods' network in CIDR form. It is put where the manifests of Calico, Cilium and flannel have their default,"
-                                    + " and in place of {podSubnet}.",
+                            "The pod network in CIDR notation. In the manifest, it replaces {podSubnet} and the default pod CIDR of Calico, Cilium or flannel.",
                             TEXT,
                             Cni::podSubnet,
                             Cni::podSubnet));
@@ -41,14 +39,14 @@ final class NetworkSettings {
                     .required(
                             "chart",
                             "{name: cilium, namespace: kube-system, chart: cilium-1.18.2.tgz}",
-                            "The Helm chart of a network, such as Cilium's, with the same keys as a chart among the add-ons.",
+                            "The Helm chart of a CNI plugin, with the same keys as a chart under addons.install.",
                             AddonSettings.CHART,
                             cni -> cni.chart().orElse(null),
                             (none, chart) -> Cni.chart("", chart))
                     .required(
                             "podSubnet",
                             "10.244.0.0/16",
-                            "The pods' network in CIDR form. It is put in place of {podSubnet} in the chart's values.",
+                            "The pod network in CIDR notation. It replaces {podSubnet} in the chart's values.",
                             TEXT,
                             Cni::podSubnet,
                             Cni::podSubnet));
@@ -58,14 +56,14 @@ final class NetworkSettings {
                     .required(
                             "install",
                             "[{name: crds, manifests: operator-crds.yaml}, {name: calico, manifests: calico}]",
-                            "The charts and manifests of a network, in the order of their installation, with the same keys as add-ons.",
+                            "Several charts and manifests that together install a CNI plugin, in installation order. Entries have the same keys as under addons.install.",
                             new ListCodec<>(AddonSettings.ADDON),
                             Cni::addons,
                             (none, addons) -> Cni.install("", addons.toArray(Addon[]::new))));
 
     static final ChoiceCodec<Cni> NETWORK = ChoiceCodec.<Cni>correcting(NetworkSettings::meant)
             .or(
-                    of("flannel", "flannel, with this network for the pods in CIDR form.", Cni::flannel)
+                    of("flannel", "Installs flannel as the CNI plugin. The value is the pod network in CIDR notation.", Cni::flannel)
                             .optional(
                                     "image",
                                     "registry.example.org/flannel:v0.27.4",
@@ -92,12 +90,12 @@ final class NetworkSettings {
             .or(
                     of(
                                     "bridge",
-                                    "The bridge plugin and routes between the hosts, which must share a network. Needs no download.",
+                                    "Uses the bridge CNI plugin with static routes between the hosts. The value is the pod network in CIDR notation. All hosts must be on the same network. Nothing extra is downloaded.",
                                     Cni::bridge)
                             .optional(
                                     "mtu",
                                     "1400",
-                                    "The MTU of pods. Default: the smallest of the nodes' interfaces.",
+                                    "The MTU of the pod network. Default: the smallest MTU of the nodes' interfaces.",
                                     NUMBER,
                                     Cni::mtu,
                                     Cni::mtu),
@@ -110,7 +108,7 @@ final class NetworkSettings {
             .or(
                     of(
                             "none",
-                            "No network from kha. Nodes become ready once you install a network for these addresses.",
+                            "Installs no CNI plugin. The value is the pod network in CIDR notation. Nodes become Ready once you install a CNI plugin yourself.",
                             Cni::none),
                     is("none"));
 
@@ -119,28 +117,28 @@ final class NetworkSettings {
             .required(
                     "podSubnet",
                     "\"fd00:10:244::/56\"",
-                    "The second network of the pods in CIDR form.",
+                    "The pod network of the second IP family, in CIDR notation.",
                     TEXT,
                     DualStack::podSubnet,
                     DualStack::podSubnet)
             .required(
                     "serviceSubnet",
                     "\"fd00:10:96::/112\"",
-                    "The second network of the services in CIDR form.",
+                    "The Service network of the second IP family, in CIDR notation.",
                     TEXT,
                     DualStack::serviceSubnet,
                     DualStack::serviceSubnet)
             .key(
                     "nodePrefix",
                     "64",
-                    "The prefix length of each node's part of the pods' second network. Default: 64, and 24 for IPv4.",
+                    "The prefix length of each node's pod CIDR in the second IP family. Default: 64, and 24 for IPv4.",
                     NUMBER,
                     DualStack::nodePrefix,
                     DualStack::nodePrefix)
             .key(
                     "addresses",
                     "{m1: \"fd00::11\"}",
-                    "The second address of every node, by the host's name or first address.",
+                    "Each node's address in the second IP family, keyed by the host's name or primary address.",
                     new MapCodec<>(TEXT, host -> "\"fd00::11\""),
                     DualStack::addresses,
                     NetworkSettings::withAddresses);
@@ -181,8 +179,8 @@ final class NetworkSettings {
                 .required(
                         project.toString(),
                         project.example(),
-                        "The exact version of this network, " + project.oldest()
-                                + " or later. kha takes the project's chart, and gives it the values that follow from the definition.",
+                        "Installs this CNI plugin. The value is its exact version, " + project.oldest()
+                                + " or later. kha uses the official Helm chart, and derives the chart's values from the definition.",
                         TEXT,
                         version,
                         (none, given) -> make.apply("", given));
@@ -195,14 +193,14 @@ final class NetworkSettings {
 
     private static Section<Cni, Cni> withPodSubnet(Section<Cni, Cni> network) {
         return withNodePrefix(network.required(
-                "podSubnet", "10.244.0.0/16", "The pods' network in CIDR form.", TEXT, Cni::podSubnet, Cni::podSubnet));
+                "podSubnet", "10.244.0.0/16", "The pod network in CIDR notation.", TEXT, Cni::podSubnet, Cni::podSubnet));
     }
 
     private static Section<Cni, Cni> withNodePrefix(Section<Cni, Cni> network) {
         return network.key(
                 "nodePrefix",
                 "24",
-                "The prefix length of each node's part of the network. Default: 24, and 64 for IPv6.",
+                "The prefix length of each node's pod CIDR. Default: 24, and 64 for IPv6.",
                 NUMBER,
                 Cni::nodePrefix,
                 Cni::nodePrefix);

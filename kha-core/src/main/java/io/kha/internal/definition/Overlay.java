@@ -62,7 +62,7 @@ record Overlay(ReadContext context) {
                     && (old instanceof Value.Fields) != (value instanceof Value.Fields)) {
                 error(
                         value,
-                        "these values cannot be merged with those of "
+                        "these chart values cannot be merged with the values at "
                                 + old.position().withFile(),
                         "write a mapping in both files, or list all files here, as in values: [common.yaml, prod.yaml]");
             } else {
@@ -102,7 +102,7 @@ record Overlay(ReadContext context) {
     private void nothingToRemove(Value value) {
         error(
                 value,
-                "no earlier file has this, so it cannot be removed",
+                "no earlier file has this setting, so it cannot be removed",
                 "correct its name, or the order of the files");
     }
 

@@ -13,14 +13,14 @@ final class PkiSettings {
             .required(
                     "certificate",
                     "{file: ca.crt}",
-                    "The certificate in PEM form, or a file in PEM or DER form.",
+                    "The CA certificate, as inline PEM or as a file in PEM or DER format.",
                     ContentCodec.CERTIFICATE,
                     Authority::certificate,
                     (ca, certificate) -> new Authority(certificate, ca.key(), ""))
             .required(
                     "key",
                     "{file: ca.key}",
-                    "Where the private key is. The key itself is not allowed here.",
+                    "The source of the CA's private key, such as {file: PATH}. The key itself must not be written here.",
                     ContentCodec.KEY,
                     Authority::key,
                     (ca, key) -> new Authority(ca.certificate(), key, ""));
@@ -32,21 +32,21 @@ final class PkiSettings {
             .optional(
                     "clusterCa",
                     EXAMPLE,
-                    "The cluster's authority. Default: created by kha.",
+                    "Your own cluster CA. Default: created by kha.",
                     CA,
                     Pki::clusterCa,
                     (pki, ca) -> pki.clusterCa(ca.certificate(), ca.key()))
             .optional(
                     "etcdCa",
                     EXAMPLE,
-                    "etcd's authority. Default: created by kha.",
+                    "Your own etcd CA. Default: created by kha.",
                     CA,
                     Pki::etcdCa,
                     (pki, ca) -> pki.etcdCa(ca.certificate(), ca.key()))
             .optional(
                     "frontProxyCa",
                     EXAMPLE,
-                    "The front proxy's authority. Default: created by kha.",
+                    "Your own front proxy CA. Default: created by kha.",
                     CA,
                     Pki::frontProxyCa,
                     (pki, ca) -> pki.frontProxyCa(ca.certificate(), ca.key()))
@@ -60,21 +60,21 @@ final class PkiSettings {
             .key(
                     "caValidity",
                     "3650d",
-                    "How long the authorities that kha creates are valid. Default: 3650d.",
+                    "How long the CAs that kha creates are valid. Default: 3650d.",
                     TIME_SPAN,
                     Pki::caValidity,
                     Pki::caValidity)
             .key(
                     "renewBefore",
                     "30d",
-                    "How long before its expiry a certificate is renewed. Default: 30d.",
+                    "How long before its expiry date a certificate becomes due for renewal. Default: 30d.",
                     TIME_SPAN,
                     Pki::renewBefore,
                     Pki::renewBefore)
             .key(
                     "kubeletServingCertificates",
                     "true",
-                    "Whether kubelets serve with certificates of the cluster's authority, which the apiservers check. Default: false.",
+                    "Whether kubelet serving certificates are signed by the cluster CA and verified by the API servers. Default: false.",
                     Scalars.SWITCH,
                     Pki::hasKubeletServingCertificates,
                     Pki::kubeletServingCertificates);

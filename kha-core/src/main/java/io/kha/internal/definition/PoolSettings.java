@@ -14,21 +14,21 @@ final class PoolSettings {
                     "",
                     "name",
                     "gpu",
-                    "The name of the pool. The pool named masters has every master that is in no other pool.",
+                    "The name of the node pool. A pool named masters contains every master that is in no other pool.",
                     TEXT,
                     Pool::name,
                     Pool::named)
             .key(
                     "hosts",
                     "[192.168.60.91, 192.168.60.92]",
-                    "The hosts of the pool. The address or name of a master or worker stands for that host; any other host is a further worker.",
+                    "The hosts in the pool. The address or name of a listed master or worker refers to that host. Any other host is added to the cluster as a worker.",
                     HostSettings.HOSTS,
                     Pool::hosts,
                     Pool::hosts)
             .key(
                     "labels",
                     "{example.org/gpu: a100}",
-                    "The labels of the nodes.",
+                    "The labels of the pool's nodes.",
                     new MapCodec<>(Scalars.FLAG, name -> name + ": \"\""),
                     Pool::labels,
                     Pool::labels)
@@ -37,48 +37,48 @@ final class PoolSettings {
                     "[\"example.org/gpu=true:NoSchedule\"]",
                     "The taints of the nodes, each as key=value:Effect or key:Effect.",
                     new ListCodec<>(
-                            new AdvisingCodec<>(TEXT, "a taint is one text, not a mapping", PoolSettings::asText)),
+                            new AdvisingCodec<>(TEXT, "a taint must be a string, not a mapping", PoolSettings::asText)),
                     pool -> pool.taints().stream().map(Taint::toString).toList(),
                     (pool, taints) -> pool.taints(taints.toArray(String[]::new)))
             .key(
                     "kubelet",
                     "{maxPods: 50}",
-                    "Fields of the KubeletConfiguration that override the cluster's.",
+                    "KubeletConfiguration fields for the pool's nodes. They override kubeadm.kubelet.",
                     FieldsCodec.CODEC,
                     Pool::kubelet,
                     Pool::kubelet)
             .key(
                     "kubeletArgs",
                     "{v: 4}",
-                    "Flags of the kubelet that override the cluster's, with names without leading dashes.",
+                    "Kubelet flags for the pool's nodes, without leading dashes. They override kubeadm.extraArgs.kubelet.",
                     MapCodec.FLAGS,
                     Pool::kubeletArgs,
                     Pool::kubeletArgs)
             .key(
                     "system",
                     "{modules: [dm_crypt]}",
-                    "What the pool's hosts get beyond the cluster's system.",
+                    "Operating system settings for the pool's hosts, in addition to the top-level system settings.",
                     new SectionCodec<>(SystemSettings.OF_POOL),
                     Pool::system,
                     Pool::system)
             .optional(
                     "maxUnavailable",
                     "25%",
-                    "How many of the pool's workers may be out of service at once: a number or a share. Default: that of maintenance.",
+                    "How many of the pool's workers may be out of service at once, as a number or a percentage. Default: maintenance.maxUnavailable.",
                     TEXT,
                     Pool::maxUnavailable,
                     Pool::maxUnavailable)
             .optional(
                     "holdVersion",
                     "true",
-                    "Whether the pool's workers keep their version of Kubernetes in upgrades. Default: holdWorkers of maintenance.",
+                    "Whether the pool's workers keep their Kubernetes version during upgrades. Default: maintenance.holdWorkers.",
                     Scalars.SWITCH,
                     Pool::holdVersion,
                     Pool::holdVersion)
             .key(
                     "ssh",
                     "{user: ubuntu}",
-                    "In what the login of the pool's hosts differs from the cluster's.",
+                    "SSH settings for the pool's hosts. They override the top-level ssh settings.",
                     SshSettings.OF_POOL,
                     Pool::ssh,
                     (pool, ssh) -> pool.ssh(before -> ssh));

@@ -37,7 +37,7 @@ final class ProgramSettings {
             .key(
                     "unsigned",
                     "true",
-                    "Whether packages are taken without verifying them. Default: false.",
+                    "Whether packages are installed without verifying their signatures. Default: false.",
                     SWITCH,
                     AptPrograms::isUnsigned,
                     (apt, on) -> on ? apt.unsigned() : apt);
@@ -46,7 +46,7 @@ final class ProgramSettings {
             Path.of(""),
             "folder",
             "kubernetes",
-            "A folder on the machine that runs kha, with kubeadm, kubelet, kubectl, and the CNI plugins in cni. {arch} in a path stands for amd64 or arm64, as each host needs it.",
+            "A directory on the machine that runs kha, containing kubeadm, kubelet, kubectl, and the CNI plugins in the subdirectory cni. kha replaces {arch} in the path with each host's architecture, amd64 or arm64.",
             PATH,
             Programs.Folder::path,
             Programs.Folder::new);
@@ -55,14 +55,14 @@ final class ProgramSettings {
                     Path.of(""),
                     "archive",
                     "kubernetes-server-linux-amd64.tar.gz",
-                    "The official kubernetes-server or kubernetes-node archive on the machine that runs kha. {arch} in a path stands for amd64 or arm64, as each host needs it.",
+                    "The official kubernetes-server or kubernetes-node archive on the machine that runs kha. kha replaces {arch} in the path with each host's architecture, amd64 or arm64.",
                     PATH,
                     Programs.Archive::path,
                     Programs::archive)
             .optional(
                     "cni",
                     "cni-plugins-linux-amd64-v1.8.0.tgz",
-                    "A folder or archive of the CNI plugins. Not needed if the hosts have the plugins.",
+                    "A directory or archive with the CNI plugin binaries. Not needed if the hosts already have them.",
                     PATH,
                     Programs.Archive::cni,
                     Programs.Archive::cni);

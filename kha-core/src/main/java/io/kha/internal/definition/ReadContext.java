@@ -144,8 +144,8 @@ final class ReadContext {
         } else {
             refuse(
                     value,
-                    ValueNames.what(value) + " leads to more than the regular files of the allowed folder",
-                    "put the files themselves into that folder, without links, and apart from .git");
+                    ValueNames.what(value) + " is not allowed. An untrusted definition may use only regular files inside the allowed directory",
+                    "copy the files into the allowed directory, outside .git and without symbolic links");
         }
         return Optional.empty();
     }
@@ -159,7 +159,7 @@ final class ReadContext {
                     refuse(
                             new Value.Scalar(key, nearest(key), address, true),
                             "this definition may not use the address " + Shown.plain(address),
-                            "correct the address, or have it allowed");
+                            "correct the address; or ask whoever runs kha to allow it");
                 }
             });
         }
@@ -238,9 +238,9 @@ final class ReadContext {
         if (!isInvalid(key)) {
             // A file without the name or the version may be one half of a definition.
             var or = key.equals("name") && !given.fields().containsKey("masters")
-                    ? "; or, if this is a base, give the file that extends it"
+                    ? "; or, if this is a base file, give the file that extends it"
                     : key.equals("kubernetes") && !given.fields().containsKey("network")
-                            ? "; or name the file that has it by extends"
+                            ? "; or use extends to name a base file that sets it"
                             : "";
             error(given.position(), given.where(), name + " is missing", "add it, for example " + example + or);
         }

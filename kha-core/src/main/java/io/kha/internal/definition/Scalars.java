@@ -21,7 +21,7 @@ final class Scalars {
 
     /** Text. Refuses {@code true} and {@code false}, which are mistakes here. */
     static final Codec<String> TEXT = new Scalar<>(
-            "a text",
+            "a string",
             Schema.of("type", List.of("string", "number")),
             (s, r) -> s.plain() && s.text().matches("true|false") ? Optional.empty() : Optional.of(s.text()),
             t -> t,
@@ -29,7 +29,7 @@ final class Scalars {
 
     /** The value of a kernel setting, where a switch is 1 or 0. */
     static final Codec<String> SYSCTL = new Scalar<>(
-            "a number or a text",
+            "a number or a string",
             TEXT.schema(),
             (s, r) -> Optional.of(s.text())
                     .filter(text -> !s.plain() || truth(text).isEmpty()),

@@ -65,7 +65,7 @@ public final class Schema {
                 "The definition of a Kubernetes cluster for kha");
         schema.putAll(settings);
         var bases =
-                of("description", "The file or files that this one is laid over.", "type", List.of("string", "array"));
+                of("description", "One or more base files. This file inherits their settings and can override them.", "type", List.of("string", "array"));
         schema.put("patternProperties", of(NOT_SETTINGS, of(), "^" + Layers.EXTENDS + "$", bases));
         return DocumentWriter.json(schema);
     }

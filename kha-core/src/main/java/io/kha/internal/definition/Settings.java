@@ -24,28 +24,28 @@ final class Settings {
             .optional(
                     "repository",
                     "registry.example.org/k8s",
-                    "The repository of Kubernetes' own images. Default: that of kubeadm.",
+                    "The registry and path from which the Kubernetes images are pulled (kubeadm's imageRepository). Default: kubeadm's default registry.",
                     TEXT,
                     Images::repository,
                     Images::repository)
             .key(
                     "archives",
                     "[images]",
-                    "Image archives in Docker's format, or folders with such archives, on the machine that runs kha. kha sends them to the hosts.",
+                    "Image archives in Docker's format, or directories of such archives, on the machine that runs kha. kha uploads them to the hosts.",
                     new ListCodec<>(PATH),
                     Images::archives,
                     (images, archives) -> images.archives(archives.toArray(Path[]::new)))
             .key(
                     "mirror",
                     "{docker.io: https://mirror.example.org}",
-                    "Mirrors of registries: the name of a registry with one address or a list. Docker has mirrors only for docker.io.",
+                    "Registry mirrors. Each key is a registry's name, and its value is one mirror URL or a list of URLs. Docker supports mirrors only for docker.io.",
                     new MapCodec<>(new AddressesCodec(), registry -> registry + ": https://mirror.example.org"),
                     Images::mirrors,
                     Settings::withMirrors)
             .key(
                     "login",
                     "{registry.example.org: {user: kha, password: {file: registry-password}}}",
-                    "Logins for registries and mirrors, by their hosts.",
+                    "Credentials for private registries and mirrors, keyed by the registry's host name.",
                     AccessSettings.LOGINS,
                     Images::logins,
                     AccessSettings::withLogins);
@@ -63,49 +63,49 @@ final class Settings {
             .required(
                     "kubernetes",
                     "1.36.2",
-                    "The Kubernetes version, with all three parts.",
+                    "The Kubernetes version as major.minor.patch, such as 1.36.2.",
                     TEXT,
                     Draft::kubernetes,
                     Cluster.Builder::kubernetes)
             .required(
                     "masters",
                     "[192.168.60.71, 192.168.60.72, 192.168.60.73]",
-                    "The hosts of the control plane, as addresses, DNS names or mappings with address, name and port.",
+                    "The control plane nodes (masters). Each entry is an address, a DNS name, or a mapping with address, name and port.",
                     HostSettings.HOSTS,
                     Draft::masters,
                     Cluster.Builder::masters)
             .key(
                     "workers",
                     "[192.168.60.81, 192.168.60.82]",
-                    "The hosts that only run pods, as addresses, DNS names or mappings with address, name and port.",
+                    "The worker nodes. Each entry is an address, a DNS name, or a mapping with address, name and port.",
                     HostSettings.HOSTS,
                     Draft::listedWorkers,
                     Cluster.Builder::workers)
             .key(
                     "pools",
                     "[{name: gpu, hosts: [192.168.60.91], labels: {example.org/gpu: a100}}]",
-                    "Nodes with labels, taints and kubelet settings of their own.",
+                    "Node pools: groups of nodes that share labels, taints and kubelet settings.",
                     PoolSettings.POOLS,
                     Draft::pools,
                     Cluster.Builder::pools)
             .key(
                     "mastersRunPods",
                     "true",
-                    "Whether the masters take ordinary pods. Default: false.",
+                    "Whether ordinary pods can be scheduled on the masters. Default: false.",
                     Scalars.SWITCH,
                     Draft::mastersRunPods,
                     Cluster.Builder::mastersRunPods)
             .key(
                     "leaving",
                     "[192.168.60.83]",
-                    "Hosts that an apply takes out of the cluster and resets. Dead hosts need not answer.",
+                    "Hosts to remove. The next apply removes them from the cluster and resets them. A dead host can be removed although it is unreachable.",
                     HostSettings.HOSTS,
                     Draft::leaving,
                     Cluster.Builder::leaving)
             .key(
                     "outForRepair",
                     "[192.168.60.81]",
-                    "Hosts of the definition that are drained and then left alone, by their names or addresses.",
+                    "The names or addresses of cluster hosts that are under repair. kha drains these hosts, and then skips them until you remove them from this list.",
                     new ListCodec<>(Scalars.TEXT),
                     Draft::outForRepair,
                     (cluster, hosts) -> cluster.outForRepair(hosts.toArray(String[]::new)))
@@ -119,56 +119,56 @@ final class Settings {
             .key(
                     "endpoint",
                     "{vip: 192.168.60.80}",
-                    "The address of the Kubernetes API. Required if there are several masters. Default: the only master's address.",
+                    "The control plane endpoint: the address at which nodes reach the Kubernetes API. Required if there are several masters. Default: the only master's address.",
                     EndpointSettings.ENDPOINT,
                     Draft::endpoint,
                     Cluster.Builder::endpoint)
             .required(
                     "network",
                     "{flannel: 10.244.0.0/16}",
-                    "The pods' network.",
+                    "The pod network and its CNI plugin.",
                     NetworkSettings.NETWORK,
                     Draft::network,
                     Cluster.Builder::network)
             .key(
                     "serviceSubnet",
                     "10.96.0.0/12",
-                    "The network of the services in CIDR form. Default: 10.96.0.0/12.",
+                    "The Service network in CIDR notation. Default: 10.96.0.0/12.",
                     TEXT,
                     Draft::serviceSubnet,
                     Cluster.Builder::serviceSubnet)
             .key(
                     "dualStack",
                     "{podSubnet: \"fd00:10:244::/56\", serviceSubnet: \"fd00:10:96::/112\", addresses: {m1: \"fd00::11\"}}",
-                    "The second family of addresses, for a cluster with both IPv4 and IPv6. Default: only the family of the hosts' addresses.",
+                    "The networks and node addresses of the second IP family, for an IPv4/IPv6 dual-stack cluster. Default: single-stack, in the IP family of the hosts' addresses.",
                     new SectionCodec<>(NetworkSettings.DUAL_STACK),
                     Draft::dualStack,
                     Cluster.Builder::dualStack)
             .key(
                     "dnsDomain",
                     "cluster.local",
-                    "The DNS domain of the services. Default: cluster.local.",
+                    "The cluster's DNS domain. Default: cluster.local.",
                     TEXT,
                     Draft::dnsDomain,
                     Cluster.Builder::dnsDomain)
             .key(
                     "dns",
                     "{replicas: 3, upstream: [192.168.60.2]}",
-                    "Settings of CoreDNS. What is not set here stays as the cluster has it.",
+                    "CoreDNS settings. kha leaves any setting that you omit as it is in the cluster.",
                     new SectionCodec<>(DnsSettings.DNS),
                     Draft::dns,
                     (builder, dns) -> builder.dns(before -> dns))
             .key(
                     "serviceProxy",
                     "none",
-                    "What leads the addresses of Services to their pods: none for a network that replaces kube-proxy. Default: kube-proxy.",
+                    "Whether kha installs kube-proxy. Use none if the CNI plugin provides a kube-proxy replacement. Default: kube-proxy.",
                     word(ServiceProxy::toString, ServiceProxy.kubeProxy(), ServiceProxy.none()),
                     Draft::serviceProxy,
                     Cluster.Builder::serviceProxy)
             .key(
                     "cloudProvider",
                     "external",
-                    "The cloud whose controller initializes the nodes. Default: none.",
+                    "The external cloud provider. Its cloud controller manager initializes the nodes. Default: none.",
                     CloudSettings.CLOUD_PROVIDER,
                     Draft::cloudProvider,
                     Cluster.Builder::cloudProvider)
@@ -189,14 +189,14 @@ final class Settings {
             .key(
                     "programs",
                     "{apt: {key: {file: kubernetes.asc}}}",
-                    "The source of kubeadm, kubelet, kubectl and the CNI plugins. Default: kha downloads them.",
+                    "Where the binaries of kubeadm, kubelet, kubectl and the CNI plugins come from. Default: kha downloads them.",
                     ProgramSettings.PROGRAMS,
                     Draft::programs,
                     Cluster.Builder::programs)
             .key(
                     "downloads",
                     "{mirror: \"https://files.example.org\"}",
-                    "How kha downloads the programs that the definition names no source for. Default: from the projects' sites, and nothing if programs is set.",
+                    "How kha downloads binaries that have no other source in the definition. Requires Kubernetes 1.24 or later. Default: kha downloads from each project's site, or downloads nothing if programs is set.",
                     new SectionCodec<>(DownloadSettings.DOWNLOADS),
                     Draft::downloads,
                     (builder, downloads) -> builder.downloads(before -> downloads))
@@ -210,14 +210,14 @@ final class Settings {
             .key(
                     "kubeadm",
                     "{certSans: [api.example.org]}",
-                    "Settings of Kubernetes' own programs.",
+                    "Settings of kubeadm and of the Kubernetes components: the API server, controller manager, scheduler, kubelet and kube-proxy.",
                     new SectionCodec<>(KubeadmSettings.KUBEADM),
                     Draft::kubeadm,
                     Cluster.Builder::kubeadm)
             .key(
                     "pki",
                     "{leafValidity: 365d}",
-                    "The certificate authorities and the validity of certificates.",
+                    "The cluster's CAs and the lifetimes of its certificates.",
                     new SectionCodec<>(PkiSettings.PKI),
                     Draft::pki,
                     Cluster.Builder::pki)
@@ -231,7 +231,7 @@ final class Settings {
             .key(
                     "system",
                     "{update: true}",
-                    "What kha does with the hosts' operating system beyond what Kubernetes needs.",
+                    "Operating system settings for all hosts, in addition to what kha sets up for Kubernetes.",
                     new SectionCodec<>(SystemSettings.SYSTEM),
                     Draft::system,
                     Cluster.Builder::system)
@@ -245,14 +245,14 @@ final class Settings {
             .key(
                     "binaries",
                     "{}",
-                    "Builds the cluster from binaries as systemd units. Default: kubeadm makes the cluster.",
+                    "Builds the cluster without kubeadm, with each component running as a systemd service. Default: kha builds the cluster with kubeadm.",
                     new SectionCodec<>(BinariesSettings.BINARIES),
                     Draft::binaries,
                     Cluster.Builder::binaries)
             .key(
                     "ssh",
                     "{user: ops, key: ~/.ssh/id_ed25519}",
-                    "How kha logs in to the hosts. A change of it changes no host and no plan.",
+                    "How kha connects to the hosts over SSH. Changing these settings does not change any host or plan.",
                     SshSettings.OF_CLUSTER,
                     draft -> draft.ssh().hosts(Map.of()),
                     (builder, ssh) -> builder.ssh(before -> ssh));

@@ -8,35 +8,35 @@ final class SshSettings {
             .optional(
                     "user",
                     "ops",
-                    "The user on the hosts. Any other than root needs sudo. Default: root.",
+                    "The SSH user. A user other than root needs sudo. Default: root.",
                     Scalars.TEXT,
                     SshLogin::user,
                     SshLogin::user)
             .optional(
                     "key",
                     "~/.ssh/id_ed25519",
-                    "The file of a private key, never the key itself.",
+                    "The path of the SSH private key file. The key itself must not be written here.",
                     Scalars.PATH,
                     SshLogin::key,
                     SshLogin::key)
             .optional(
                     "port",
                     "2222",
-                    "The port to connect to. Default: 22.",
+                    "The SSH port. Default: 22.",
                     Scalars.NUMBER,
                     SshLogin::port,
                     SshLogin::port)
             .optional(
                     "jump",
                     "ops@203.0.113.5:2222",
-                    "A jump host as [USER@]HOST[:PORT], several with commas between them, or none.",
+                    "A bastion (jump host) as [USER@]HOST[:PORT]. Separate several hops with commas, or write none to connect directly.",
                     Scalars.TEXT,
                     SshLogin::jump,
                     SshLogin::jump)
             .optional(
                     "knownHosts",
                     "known_hosts",
-                    "The file with the hosts' keys. Default: OpenSSH's files.",
+                    "The known_hosts file with the SSH host keys. Default: OpenSSH's known_hosts files.",
                     Scalars.PATH,
                     SshLogin::knownHosts,
                     SshLogin::knownHosts);
@@ -46,7 +46,7 @@ final class SshSettings {
     static final Codec<SshLogin> OF_HOST = new SectionCodec<>(LOGIN.optional(
             "address",
             "203.0.113.71",
-            "The address or DNS name to connect to. Default: the host's address in the cluster.",
+            "The address or DNS name that SSH connects to, such as a public IP. Default: the host's address in the cluster.",
             Scalars.TEXT,
             SshLogin::address,
             SshLogin::address));
@@ -54,14 +54,14 @@ final class SshSettings {
     static final Codec<SshLogin> OF_CLUSTER = new SectionCodec<>(LOGIN.optional(
                     "inventory",
                     "hosts.ini",
-                    "An inventory of Ansible, for the users, keys, ports and addresses that the definition does not set.",
+                    "An Ansible inventory. It supplies the SSH users, keys, ports and addresses that the definition does not set.",
                     Scalars.PATH,
                     SshLogin::inventory,
                     SshLogin::inventory)
             .optional(
                     "config",
                     "~/.ssh/config",
-                    "A configuration of OpenSSH, for what is set nowhere else.",
+                    "An OpenSSH configuration file, such as ~/.ssh/config. It supplies the SSH settings that are set nowhere else.",
                     Scalars.PATH,
                     SshLogin::config,
                     SshLogin::config));

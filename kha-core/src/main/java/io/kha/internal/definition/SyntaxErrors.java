@@ -157,7 +157,7 @@ final class SyntaxErrors {
                     new Position(
                             position.line(), line.length() - line.stripLeading().length() + 1),
                     "",
-                    "the indentation differs from the lines around",
+                    "the indentation differs from the surrounding lines",
                     "begin all keys of a mapping, and every - of a list, in the same column");
         }
     }

@@ -16,21 +16,21 @@ final class SystemSettings {
             .optional(
                     "root",
                     "/data/containerd",
-                    "The folder of images and containers. Default: the host's, mostly /var/lib/containerd.",
+                    "The directory in which containerd stores images and containers. Default: the host's current setting, usually /var/lib/containerd.",
                     Scalars.TEXT,
                     ContainerdSettings::root,
                     ContainerdSettings::root)
             .key(
                     "runtimes",
                     "{nvidia: /usr/bin/nvidia-container-runtime}",
-                    "Further runtimes by their names: the path of a program like runc, or the type of a shim.",
+                    "Additional containerd runtimes, keyed by handler name. Each value is the path of a runc-compatible binary, or the runtime type of a shim.",
                     new MapCodec<>(Scalars.TEXT, name -> name + ": /usr/bin/crun"),
                     ContainerdSettings::runtimes,
                     ContainerdSettings::runtimes)
             .optional(
                     "defaultRuntime",
                     "runc",
-                    "The runtime of pods without a RuntimeClass. Default: the host's, mostly runc.",
+                    "The runtime for pods without a RuntimeClass. Default: the host's current setting, usually runc.",
                     Scalars.TEXT,
                     ContainerdSettings::defaultRuntime,
                     ContainerdSettings::defaultRuntime);
@@ -40,56 +40,56 @@ final class SystemSettings {
             .key(
                     "packages",
                     "[cryptsetup]",
-                    "Packages that have the same name in the families of Debian and of RHEL.",
+                    "Packages to install that have the same name on Debian-based and RHEL-based hosts.",
                     NAMES,
                     OperatingSystem::packages,
                     (system, names) -> system.packages(names.toArray(String[]::new)))
             .key(
                     "debianPackages",
                     "[nfs-common]",
-                    "Further packages for hosts of the Debian family.",
+                    "Additional packages to install on Debian-based hosts.",
                     NAMES,
                     OperatingSystem::debianPackages,
                     (system, names) -> system.debianPackages(names.toArray(String[]::new)))
             .key(
                     "rhelPackages",
                     "[nfs-utils]",
-                    "Further packages for hosts of the RHEL family.",
+                    "Additional packages to install on RHEL-based hosts.",
                     NAMES,
                     OperatingSystem::rhelPackages,
                     (system, names) -> system.rhelPackages(names.toArray(String[]::new)))
             .key(
                     "services",
                     "[iscsid]",
-                    "Units of systemd that run, now and after each boot.",
+                    "systemd units to start, and to enable at boot.",
                     NAMES,
                     OperatingSystem::services,
                     (system, names) -> system.services(names.toArray(String[]::new)))
             .key(
                     "modules",
                     "[dm_crypt]",
-                    "Kernel modules that are loaded, now and at each boot.",
+                    "Kernel modules to load, now and at each boot.",
                     NAMES,
                     OperatingSystem::modules,
                     (system, names) -> system.modules(names.toArray(String[]::new)))
             .key(
                     "sysctl",
                     "{vm.max_map_count: 262144}",
-                    "Kernel settings that are set, now and at each boot.",
+                    "Kernel parameters (sysctls) to set, now and at each boot.",
                     new MapCodec<>(Scalars.SYSCTL, name -> name + ": 1"),
                     OperatingSystem::sysctl,
                     OperatingSystem::sysctl)
             .key(
                     "ports",
                     "[443/tcp, 30000-32767/udp]",
-                    "Ports that a running firewalld opens to all.",
+                    "Ports to open for all source addresses in firewalld or ufw, if that firewall is active.",
                     NAMES,
                     OperatingSystem::ports,
                     (system, names) -> system.ports(names.toArray(String[]::new)))
             .key(
                     "containerd",
                     "{root: /data/containerd}",
-                    "containerd's folder and further runtimes.",
+                    "containerd's data directory and additional runtimes.",
                     new SectionCodec<>(CONTAINERD),
                     OperatingSystem::containerd,
                     OperatingSystem::containerd);
@@ -97,7 +97,7 @@ final class SystemSettings {
     static final Section<OperatingSystem, OperatingSystem> SYSTEM = OF_POOL.key(
                     "repositories",
                     "{docker-ce.repo: {file: docker-ce.repo}}",
-                    "Files with package repositories that the hosts get, by their names there: .repo for dnf and yum, .list or .sources for apt.",
+                    "Package repository files to write on the hosts, keyed by file name: .repo for dnf and yum, .list or .sources for apt.",
                     new MapCodec<>(RepositoryCodec.CODEC, name -> "{file: " + Shown.plain(name) + "}"),
                     OperatingSystem::repositories,
                     (system, files) -> {
@@ -110,7 +110,7 @@ final class SystemSettings {
             .key(
                     "files",
                     "{/etc/sysctl.d/90-own.conf: {file: sysctl.conf}}",
-                    "Files that all hosts get, by their paths there.",
+                    "Files to write on all hosts, keyed by their path on the host.",
                     FileSettings.FILES,
                     OperatingSystem::files,
                     (system, files) ->
@@ -132,7 +132,7 @@ final class SystemSettings {
             .key(
                     "firewallOff",
                     "true",
-                    "Whether firewalld and ufw are switched off. Default: false; a running firewalld lets in what the cluster needs.",
+                    "Whether kha turns firewalld and ufw off. If they stay on, kha allows the cluster's traffic in firewalld, but you must add the rules for ufw yourself. Default: false.",
                     SWITCH,
                     OperatingSystem::isFirewallOff,
                     (system, on) -> on ? system.firewallOff() : system)

@@ -32,8 +32,8 @@ final class TerraformOutput {
                 var path = json.getParsingContext().pathAsPointer().toString();
                 if (token == JsonToken.VALUE_TRUE && path.equals("/kha/sensitive")) {
                     return refused(
-                            "the output \"kha\" is sensitive, but plans show hosts and settings",
-                            "take the secrets out of it, and remove sensitive = true",
+                            "the Terraform output \"kha\" is sensitive, but kha's plans would show its hosts and settings",
+                            "remove any secrets from that output, and remove sensitive = true",
                             context);
                 }
                 if (token == JsonToken.START_OBJECT && path.equals("/kha/value")) {
@@ -45,10 +45,10 @@ final class TerraformOutput {
                 }
             }
         } catch (IOException e) { // its message quotes the text
-            return refused("the outputs are cut off, or are not JSON", "write them again with output -json", context);
+            return refused("the Terraform outputs are cut off, or are not JSON", "write the file again with `terraform output -json`", context);
         }
         return settings.or(() -> refused(
-                "there is no output \"kha\" whose value is an object",
+                "Terraform has no output \"kha\" with an object as its value",
                 "add output \"kha\" { value = { masters = [...], workers = [...] } }, and apply it",
                 context));
     }

@@ -66,9 +66,9 @@ final class UnknownKeys {
         near.ifPresent(key -> remedies.add("write " + key));
         Meant.noKubeProxy(value)
                 .filter(remedy -> name.equals("kubeProxy"))
-                .or(() -> Optional.of("add repository, or remove version: a chart on this machine has its own")
+                .or(() -> Optional.of("add repository for a remote chart; or remove version, because a local chart has its version in Chart.yaml")
                         .filter(remedy -> name.equals("version") && known.contains("chart")))
-                .or(() -> Optional.of("remove the key: mtu is only for the bridge")
+                .or(() -> Optional.of("remove the key: mtu applies only to network.bridge")
                         .filter(remedy -> name.equals("mtu") && given.where().equals("network")))
                 .or(() -> parent(name, given, known.contains("ssh"), context))
                 .or(() -> Spelling.nearest(name, known)

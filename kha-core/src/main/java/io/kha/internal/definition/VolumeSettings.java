@@ -10,21 +10,21 @@ final class VolumeSettings {
             .required(
                     "hostPath",
                     "/etc/oidc",
-                    "The file or folder on the masters.",
+                    "The file or directory on the masters.",
                     Scalars.TEXT,
                     Volume::hostPath,
                     (v, path) -> new Volume(path, v.mountPath(), v.readOnly()))
             .required(
                     "mountPath",
                     "/etc/oidc",
-                    "The path in the pod.",
+                    "The mount path in the static pod.",
                     Scalars.TEXT,
                     Volume::mountPath,
                     (v, path) -> new Volume(v.hostPath(), path, v.readOnly()))
             .key(
                     "readOnly",
                     "true",
-                    "Whether the program may only read. Default: false.",
+                    "Whether the volume is mounted read-only. Default: false.",
                     Scalars.SWITCH,
                     Volume::readOnly,
                     (v, only) -> new Volume(v.hostPath(), v.mountPath(), only));
@@ -37,7 +37,7 @@ final class VolumeSettings {
         return section.key(
                 name,
                 "[{hostPath: /etc/oidc, mountPath: /etc/oidc}]",
-                "The volumes of this program.",
+                "Additional volumes for this component.",
                 new ListCodec<>(new SectionCodec<>(VOLUME)),
                 kubeadm -> kubeadm.extraVolumes(component),
                 (kubeadm, volumes) -> kubeadm.extraVolumes(component, volumes));

@@ -67,7 +67,7 @@ final class YamlReader {
         } catch (TooMuchException e) {
             context.totals.exceeded = true;
             context.error(
-                    e.position, "", e.what, "check that this is the right file, and that no anchor repeats itself");
+                    e.position, "", e.what, "check that this is the right file, and that no YAML alias multiplies its content");
         } catch (YAMLException e) {
             if (!context.hasProblems() && !ForeignFiles.explain(text, context)) { // otherwise this may follow from a problem already reported
                 SyntaxErrors.say(e, text, context);
@@ -187,10 +187,10 @@ final class YamlReader {
                     text,
                     "the cluster's history has " + NormalForm.WITHHELD
                             + " here, because the value looks secret or may be in a chart's Secret",
-                    "write the value that the cluster has in its place");
+                    "replace the placeholder with the value that the cluster uses");
         } else if (text.plain() && CURLY_QUOTES.matcher(text.text()).matches()) {
             context.error(
-                    text, "the quotes are typographic ones, which YAML takes as part of the value", "use \" instead");
+                    text, "the value is in typographic (curly) quotes, which YAML reads as part of the value", "use \" instead");
         }
         return text;
     }

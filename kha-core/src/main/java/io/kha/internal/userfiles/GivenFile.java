@@ -42,7 +42,7 @@ public record GivenFile(byte[] bytes, String trouble) {
             return new GivenFile(new byte[0], "this user may not read the file: " + path);
         } catch (IOException e) {
             if (Files.isDirectory(path)) {
-                return new GivenFile(new byte[0], "this is a folder, not a file: " + path);
+                return new GivenFile(new byte[0], "this is a directory, not a file: " + path);
             }
             return new GivenFile(
                     new byte[0],

@@ -52,7 +52,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
         }
         if (text.matches("[\\w./~][^\\r\\n]*") && !text.contains(": ")) { // not shown: a URL may have a password
             return new GivenManifest(
-                    "", "", "the manifest's text looks like a name: give a file as a Path, and a URL as a URI");
+                    "", "", "the manifest's text looks like a name, not like YAML. Pass a file as a Path, and a URL as a URI");
         }
         return checked("", GivenText.unmarked(text.endsWith("\n") ? text : text + "\n"));
     }
@@ -100,7 +100,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
             for (var file : manifests) { // first, because its patches are no whole objects
                 if (file.getFileName().toString().startsWith("kustomization.")) {
                     var trouble =
-                            "the folder has " + file.getFileName() + ", but kha takes only the output of kustomize";
+                            "the directory has " + file.getFileName() + ", but kha does not run kustomize and accepts only the output of kustomize";
                     return new GivenManifest(source, "", trouble);
                 }
             }
@@ -108,7 +108,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                 return new GivenManifest(
                         source,
                         "",
-                        "the folder's manifests are larger than " + (LIMIT >> 20) + " MiB together: " + path);
+                        "the directory's manifests are larger than " + (LIMIT >> 20) + " MiB together: " + path);
             }
             var limit = YamlDocuments.commonLimit();
             for (var file : manifests) {
@@ -120,10 +120,10 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                 text.append("---\n").append(one.text()).append(one.text().endsWith("\n") ? "" : "\n");
             }
         } catch (IOException e) {
-            return new GivenManifest(source, "", "the folder cannot be read: " + path + " (" + e + ")");
+            return new GivenManifest(source, "", "the directory cannot be read: " + path + " (" + e + ")");
         }
         return text.isEmpty()
-                ? new GivenManifest(source, "", "the folder has no file that ends in .yaml, .yml or .json: " + path)
+                ? new GivenManifest(source, "", "the directory has no file that ends in .yaml, .yml or .json: " + path)
                 : checked(source, text.toString());
     }
 
@@ -147,7 +147,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
             ManifestObjects.of(text).forEach(limit);
             return "";
         } catch (UnreadableYaml e) {
-            return "with this file, the folder has more than " + YamlDocuments.MOST_VALUES + " keys and values, or "
+            return "with this file, the directory has more than " + YamlDocuments.MOST_VALUES + " keys and values, or "
                     + LIMIT + " characters";
         } catch (KhaException e) {
             return String.valueOf(e.getMessage());

@@ -54,13 +54,13 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
 
     private static GivenValues parsed(String text) {
         if (GivenText.isWebPage(text)) {
-            return new GivenValues(List.of(), Map.of(), "the text of the values is a web page, not YAML");
+            return new GivenValues(List.of(), Map.of(), "the chart's values are a web page, not YAML");
         }
         try {
             var all = new HashMap<String, Object>();
             for (var document : YamlDocuments.ofValues(text)) {
                 if (!(document instanceof Map<?, ?> map)) {
-                    return new GivenValues(List.of(), Map.of(), "the values are not a mapping");
+                    return new GivenValues(List.of(), Map.of(), "the chart's values are not a mapping");
                 }
                 Given.mergeInto(all, map);
             }

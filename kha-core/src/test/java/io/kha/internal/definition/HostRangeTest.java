@@ -56,7 +56,7 @@ class HostRangeTest {
                         "line 10, column 3, workers[3]: \"w[1:010]\" has leading zeros, but numbers of different lengths",
                         "line 11, column 3, workers[4]: the range includes \"10.0.0.256\", which is neither an address nor a DNS name",
                         "line 12, column 3, workers[5]: \"w[0:5000]\" stands for more than 5000 hosts",
-                        "line 13, column 3, workers[6]: the number of addresses is 3, but that of names is 1",
+                        "line 13, column 3, workers[6]: the number of addresses is 3, but the number of names is 1",
                         "line 14, column 24, workers[7]: unknown key \"prot\""),
                 problems(
                         "- w[3:1]",
