@@ -35,7 +35,7 @@ class RemediesTest {
             system: {firewallOff: disabled}               => remove the key to get the default, or write true or false
             system: {firewallOff: }                       => write true or false, or remove the key
             name:                                         => write one, for example name: prod
-            system: {firewallOn: true}                    => remove the key; the known keys are packages, debianPackages, rhelPackages, services, modules, sysctl, ports, containerd, repositories, files, update, selinuxPermissive, firewallOff, proxy
+            system: {firewallOn: true}                    => remove the key. The known keys are packages, debianPackages, rhelPackages, services, modules, sysctl, ports, containerd, repositories, files, update, selinuxPermissive, firewallOff, proxy
             system: {package: [jq]}                       => write packages
             system: {package: [jq], packages: [git]}      => merge it into packages, which is there already
             system: {sysctl: {vm.laptop_mode: true}}      => write vm.laptop_mode: 1
@@ -65,7 +65,7 @@ class RemediesTest {
             workers: [{address: 10.0.0.21, port: 2222.0}] => write port: 2222
             workers: [{address: 10.0.0.21, port: ssh}]    => write a whole number
             workers: [{address: 10.0.0.21, user: ubuntu}] => use ssh.user, at the top level or in a pool or host
-            workers: [{address: 10.0.0.21, image: a}]     => remove the key; the known keys are address, name, port, ssh
+            workers: [{address: 10.0.0.21, image: a}]     => remove the key. The known keys are address, name, port, ssh
             maintenance: {drainTimeout: 600}              => write drainTimeout: 600s for seconds, 600m for minutes, 600h for hours or 600d for days
             maintenance: {drainTimeout: 1.5 hours}        => write drainTimeout: 1h30m
             pki: {caValidity: 10y}                        => write caValidity: 3650d

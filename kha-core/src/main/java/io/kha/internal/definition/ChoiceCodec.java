@@ -105,6 +105,7 @@ final class ChoiceCodec<T> implements Codec<T> {
                 value,
                 "the key " + ValueNames.or(names()) + " is missing",
                 meant.map(it -> Meant.write(value, example, it))
+                        .or(() -> ForeignKeys.ofValue(value))
                         .orElse("write a mapping with one of these keys"
                                 + words.keySet().stream()
                                         .map(", or the word "::concat)

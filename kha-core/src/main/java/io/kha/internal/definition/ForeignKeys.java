@@ -66,9 +66,9 @@ final class ForeignKeys {
         }
     }
 
-    /** Returns the remedy for a refused value that belongs to another key, such as {@code serviceProxy: ipvs}. */
+    /** Returns the remedy for a refused value that belongs to another key, such as {@code serviceProxy: ipvs} or a list under {@code addons}. */
     static Optional<String> ofValue(Value value) {
-        var text = Meant.text(value);
+        var text = value instanceof Value.Items ? "list" : value instanceof Value.Fields ? "mapping" : Meant.text(value);
         return text.matches("[a-z]+") && !value.where().contains("[")
                 ? rows(value.where() + "=" + text).findFirst().map(Advice::text)
                 : Optional.empty();
@@ -94,7 +94,8 @@ final class ForeignKeys {
 
     private void visitFields(Value.Fields mapping, Advice advice) {
         mapping.fields().forEach((name, field) -> {
-            if (!wholeFile || !name.matches("apiVersion|kind")) {
+            boolean empty = field instanceof Value.Fields it && it.fields().isEmpty();
+            if (!wholeFile || !(empty || name.matches("apiVersion|kind"))) {
                 visit(field, advice);
             }
         });
@@ -108,8 +109,8 @@ final class ForeignKeys {
                     .map(key -> Shown.quoted(key.where().substring(start).replaceAll("\\[\\d+]", "[]")))
                     .distinct()
                     .toList();
-            var what = (wholeFile ? "kha cannot use this file's key" : "unknown key") + (names.size() > 1 ? "s " : " ");
-            context.error(keys.get(0).position(), parent.where(), what + String.join(", ", names), advice.text());
+            var what = (wholeFile ? "the other tool's key" : "unknown key") + (names.size() > 1 ? "s " : " ");
+            context.error(keys.get(0).position(), parent.where(), what + String.join(", ", names) + (wholeFile ? " cannot be used as written" : ""), advice.text());
             // The key that the advice names is not also reported as missing.
             advice.targets().stream()
                     .map(target -> target.replaceFirst(start == 0 ? "\\..*" : ".*\\.", ""))
@@ -136,7 +137,7 @@ final class ForeignKeys {
                 .map(parent -> Value.beneath(parent, name))
                 .filter(key -> ("." + path).endsWith("." + key))
                 .reduce((one, other) -> one.length() > other.length() ? one : other)
-                .map(key -> new Advice(("use <" + key + ">").replace("<masters.", "the host's <masters[].")));
+                .map(key -> new Advice(("use <" + key + "> in the definition").replace("<masters.", "the host's <masters[].")));
     }
 
     private static boolean isSection(Value value) {

@@ -148,7 +148,7 @@ final class Scalars {
             }
             var read = value instanceof Value.Scalar scalar ? reader.read(scalar, context) : Optional.<T>empty();
             if (read.isEmpty()) {
-                context.error(value, ValueNames.what(value) + " is not " + form, remedy(value, example));
+                context.error(value, ValueNames.what(value) + " is not " + form, ForeignKeys.ofValue(value).orElseGet(() -> remedy(value, example)));
             }
             return read;
         }
@@ -160,7 +160,6 @@ final class Scalars {
             return correction
                     .apply(Meant.text(value))
                     .map(meant -> Meant.write(value, example, meant))
-                    .or(() -> ForeignKeys.ofValue(value))
                     .orElse(
                             Meant.declines(value)
                                     ? "remove the key to get the default, or write " + form

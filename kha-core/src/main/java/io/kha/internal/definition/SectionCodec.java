@@ -46,7 +46,7 @@ record SectionCodec<T>(Section<T, T> section, boolean brief) implements Codec<T>
         }
         boolean optional = section.keys().stream().noneMatch(Key::required);
         return "write key: value for each setting, without a - in front" + (optional ? ", or {} for the defaults" : "")
-                + "; the keys are " + String.join(", ", section.names());
+                + ". The keys are " + String.join(", ", section.names());
     }
 
     @Override

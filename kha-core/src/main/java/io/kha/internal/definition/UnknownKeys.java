@@ -18,7 +18,7 @@ final class UnknownKeys {
 
     /** Reports the unknown keys of a mapping. Only the first remedy lists all known keys. */
     static void keys(Value.Fields given, List<String> known, ReadContext context) {
-        var remedy = "remove the key; the known keys are " + String.join(", ", known);
+        var remedy = "remove the key. The known keys are " + String.join(", ", known);
         for (var each : given.fields().entrySet()) {
             if (!known.contains(each.getKey()) && say(each.getKey(), each.getValue(), given, known, remedy, context)) {
                 remedy = "remove the key";

@@ -70,6 +70,9 @@ class ForeignKeysTest {
             -          | etcd: {backup: {retention: 5}}                         | maintenance.snapshots
             -          | kube_proxy_mode: ipvs                                  | kubeadm.kubeProxy
             -          | serviceProxy: ipvs                                     | kubeadm.kubeProxy
+            -          | addons: [{name: a}]                                    | addons.install
+            -          | etcd: [10.0.0.5]                                       | etcd.members
+            network    | network: {podSubnet: 10.244.0.0/16}                    | network.flannel
             -          | konnectivity: {}                                       | no such setting
             -          | images.mirror: {}                                      | images: {mirror: ...}
             -          | workers: [10.0.0.1]                                    | mastersRunPods: true
