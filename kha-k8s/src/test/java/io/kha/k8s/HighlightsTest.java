@@ -332,7 +332,7 @@ class HighlightsTest {
             var build = own.plan(cluster);
             fits(build, "Purpose:  builds a new cluster");
             hosts.failAt(
-                    point -> point.host().equals("ip-10-0-0-22") && String.valueOf(point.op()).contains("join"),
+                    point -> point.host().equals("ip-10-0-0-22") && point.op() instanceof Op.Exec exec && exec.describe().contains("kubeadm join"),
                     Fault.exit(1, "no"));
             assertTrue(own.apply(build) instanceof Outcome.Failed);
             var resumed = own.plan(cluster);

@@ -148,7 +148,7 @@ public final class ApplyPage {
                     DrillText.seconds(work.took())));
         }
         if (brief > 0) {
-            lines.add(line(brief + " shorter steps", "", "", "", ""));
+            lines.add(line(brief + (brief == 1 ? " shorter step" : " shorter steps"), "", "", "", ""));
         }
         return lines;
     }
