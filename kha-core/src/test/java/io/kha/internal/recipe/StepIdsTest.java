@@ -61,7 +61,7 @@ class StepIdsTest {
                 .results()
                 .forEach(guess -> found.add(file.getFileName().toString())));
         // A plan's summary groups ids by their first part, and the id of a release's file is no step's.
-        assertEquals(Set.of("Plan.java", "ReleaseFile.java"), found, "give the step a Trait");
+        assertEquals(Set.of("WorkText.java", "ReleaseFile.java"), found, "give the step a Trait");
     }
 
     @Test
