@@ -101,7 +101,9 @@ public final class ProblemLayout {
         if (!where.isEmpty()) {
             text.append("  --> ").append(where).append('\n');
         }
-        facts.stream().skip(1).forEach(fact -> text.append(item("  ", fact, remedy.isEmpty())));
+        for (var fact : facts.subList(1, facts.size())) { // an exception has its advice among its facts
+            text.append(remedy.isEmpty() && fact.contains("`kha ") ? items("  help: ", fact) : "  " + fact + "\n");
+        }
         if (lines.length > 1) {
             text.append(lines[1]).append('\n');
         }
@@ -113,11 +115,14 @@ public final class ProblemLayout {
         var facts = new ArrayList<String>();
         var fact = new StringBuilder();
         boolean whole = what.length() <= SHORT;
-        for (var clause : Clauses.of(what)) {
+        var clauses = Clauses.of(what);
+        for (int i = 0; i < clauses.size(); i++) {
+            var clause = clauses.get(i);
             fact.append(clause);
             boolean colon = clause.endsWith(": ");
             boolean sentence = fact.chars().filter(c -> c == ' ').count() > 2;
-            if (!whole && sentence && (facts.isEmpty() || !colon)) {
+            boolean nameFollows = i + 1 < clauses.size() && clauses.get(i + 1).matches("\\S+(\\. )?");
+            if (!whole && sentence && (!colon || (facts.isEmpty() && !nameFollows))) {
                 facts.add(fact.toString().replaceFirst("[:;.] $", "").strip());
                 fact.setLength(0);
             }
@@ -128,19 +133,19 @@ public final class ProblemLayout {
                 : Lists.with(facts, fact.toString().strip());
     }
 
-    /** The alternatives of a remedy, one below the other. */
+    /** The alternatives and sentences of a remedy, one below the other. */
     public static String items(String prefix, String remedy) {
         return Clauses.of(remedy).stream()
-                .map(clause -> clause.replaceFirst("; $", "\n"))
+                .map(clause -> clause.replaceFirst("[;.] $", "\n"))
                 .collect(Collectors.joining())
                 .lines()
-                .map(alternative -> item(prefix, alternative.strip(), true))
+                .map(alternative -> item(prefix, alternative.strip()))
                 .collect(Collectors.joining());
     }
 
     /** A snippet that ends its sentence moves below it. Others are repeated there, so that the sentence stays readable. */
-    private static String item(String prefix, String sentence, boolean advises) {
-        var snippets = advises ? Clauses.snippets(sentence) : List.<String>of();
+    private static String item(String prefix, String sentence) {
+        var snippets = Clauses.snippets(sentence);
         boolean moves = snippets.size() == 1 && sentence.endsWith(" " + snippets.get(0));
         var lead = moves ? sentence.substring(0, sentence.lastIndexOf(" " + snippets.get(0))) : sentence;
         return snippets.stream()
