@@ -197,6 +197,22 @@ class ReadmeTest {
     }
 
     @Test
+    void status_isThatOfAClusterWithTheDefaultVersions() throws IOException {
+        var cluster = FirstProgram.fresh();
+        try (var kha = Kha.over(SimulatedFleet.of(cluster), o -> o.executor(Runnable::run))) {
+            kha.apply(kha.plan(cluster)).orThrow();
+            var status = FirstProgram.status(kha, cluster).toString();
+            var shown = status.lines()
+                    .map(line -> line.isEmpty() ? "" : "    " + line)
+                    .toList();
+            assertTrue(
+                    Files.readString(Path.of("../docs/guides/operate/status.md"))
+                            .contains(String.join("\n", shown)),
+                    status);
+        }
+    }
+
+    @Test
     void firstProgram_isPlannedAndApplied_asItStands(@TempDir Path folder) throws IOException {
         var key = Files.writeString(
                 folder.resolve("kubernetes.asc"),
@@ -213,14 +229,6 @@ class ReadmeTest {
             assertTrue(plan.diff().contains("deb [signed-by=/etc/apt/keyrings/"), plan::diff);
             FirstProgram.saved(kha, cluster, folder.resolve("plan.json"));
             assertTrue(kha.plan(cluster).isEmpty());
-            var status = FirstProgram.status(kha, cluster).toString();
-            var shown = status.lines()
-                    .map(line -> line.isEmpty() ? "" : "    " + line)
-                    .toList();
-            assertTrue(
-                    Files.readString(Path.of("../docs/guides/operate/status.md"))
-                            .contains(String.join("\n", shown)),
-                    status);
             FirstProgram.metrics(kha, cluster, folder.resolve("kha.prom"));
             assertTrue(Files.readString(folder.resolve("kha.prom")).contains("kha_plan_changes{cluster=\"prod\"} 0\n"));
             kha.apply(kha.plan(grown)).orThrow();
