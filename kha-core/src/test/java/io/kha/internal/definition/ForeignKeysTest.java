@@ -76,6 +76,20 @@ class ForeignKeysTest {
             -          | konnectivity: {}                                       | no such setting
             -          | images.mirror: {}                                      | images: {mirror: ...}
             -          | workers: [10.0.0.1]                                    | mastersRunPods: true
+            -          | networking: {serviceSubnet: 10.96.0.0/12}              | use serviceSubnet
+            -          | imageRepository: registry.example.com/k8s              | images.repository
+            -          | certSANs: [api.example.com]                            | kubeadm.certSans
+            -          | etcd: {local: {dataDir: /data/etcd}}                   | etcd.dataDir
+            -          | http_proxy: http://proxy.example.com:3128              | system.proxy
+            -          | kubelet_max_pods: 200                                  | kubeadm.kubelet
+            -          | containerRuntime: {containerd: {}}                     | use runtime
+            -          | cloudProvider: {external: true}                        | the word external
+            -          | features: {encryptionProviders: {enable: true}}        | kubeadm.encryptionKeys
+            -          | helmReleases: [{chart: a, repoURL: b, namespace: c}]   | addons.install
+            -          | ssh_username: ubuntu                                   | ssh.user
+            -          | upstream_dns_servers: [10.0.0.2]                       | dns.upstream
+            -          | hooks: {apply: {before: [date]}}                       | maintenance.beforeDrain
+            -          | runtime: {containerd: {}}                              | use runtime
             """)
     void aGuessGetsItsPointerAndNothingElse(String replaced, String line, String remedies) {
         says(remedies, ONE.replaceFirst("(?m)^" + replaced + ":.*\n", "") + line);
@@ -94,6 +108,12 @@ class ForeignKeysTest {
             """)
     void aWholeFileIsRecognized(String lines, String remedies) {
         says(remedies, lines.replace('~', '\n'));
+    }
+
+    @Test
+    void aGuessThatIsAlsoKhasKeyIsAccepted() {
+        var cluster = Definition.parse(ONE + "dnsDomain: corp.local");
+        assertTrue(Definition.toJson(cluster).contains("corp.local"));
     }
 
     @Test
