@@ -93,8 +93,9 @@ public final class Inventory {
     }
 
     /**
-     * Makes a definition with the hosts of {@link #addTo}, their SSH settings, and the version, subnets and network of kubespray's variables. A variable
-     * that would make it invalid is left out, with a warning.
+     * Makes a definition with the hosts of {@link #addTo}, their SSH settings, and these settings from kubespray's variables:
+     * the Kubernetes version, the subnets, the CNI plugin, the kube-proxy mode and the upstream DNS servers. A variable that would make
+     * the definition invalid is left out, with a warning.
      *
      * @param defaults gives all else. Its stacked etcd becomes an external one if the inventory's members are not the masters
      * @throws InvalidClusterException if no group gives masters, or the hosts do not fit the rest

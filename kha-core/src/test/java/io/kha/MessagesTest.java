@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class MessagesTest {
 
@@ -47,6 +48,28 @@ class MessagesTest {
             var shown = Messages.wrap(Messages.of(new KhaException(text)), 40);
             assertEquals("error:" + text.replace(" ", ""), shown.replaceAll("\\s", ""));
         }
+    }
+
+    @Test
+    @Timeout(20)
+    void hugeTextsStayWhole() {
+        for (var part : List.of("(", "a: ", "\\\"")) {
+            var text = part.repeat(500_000).strip();
+            assertTrue(Messages.wrap(Messages.of(new KhaException(text)), 40).endsWith(text), part);
+        }
+    }
+
+    @Test
+    void everyHostIsNamed() {
+        var hosts = Hosts.range("10.0.0.1", 30).stream().map(Host::name).toList();
+        var text = Messages.of(hosts.stream().map(it -> error(it, "down", "")).toList());
+        assertTrue(text.endsWith(String.join(", ", hosts)), text);
+    }
+
+    @Test
+    void aFileNameCannotControlTheTerminal() {
+        var text = Messages.of(List.of(error("", "wrong", "").at("a\033[2J.yaml", 1, 2)));
+        assertTrue(text.endsWith("a\\u001b[2J.yaml:1:2"), text);
     }
 
     @Test

@@ -31,7 +31,8 @@ import picocli.CommandLine.Spec;
 abstract class ClusterCommand extends HostsCommand {
     /** The options that select the cluster and the way to it, which a suggested command needs too. */
     private static final Set<String> CARRIED = Set.of(
-            "--file", "--simulated-in", "--user", "--key", "--ssh-config", "--inventory", "--known-hosts", "--pin");
+            "--file", "--simulated-in", "--user", "--key", "--ssh-config", "--inventory", "--known-hosts", "--pin",
+            "--no-handover", "--cache");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -164,10 +165,15 @@ abstract class ClusterCommand extends HostsCommand {
         var options = Objects.requireNonNull(spec).options().stream()
                 .filter(option -> CARRIED.contains(option.longestName()))
                 .flatMap(option ->
-                        option.originalStringValues().stream().flatMap(it -> Stream.of(option.longestName(), it)));
+                        option.originalStringValues().stream().flatMap(it -> option.typeInfo().isBoolean()
+                                ? Stream.of(option.longestName()).filter(any -> Boolean.TRUE.equals(option.getValue()))
+                                : Stream.of(option.longestName(), it)));
         var command = Stream.concat(Stream.of(words), options)
                 .map(word -> word.matches("[\\w./:=,+@-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
+        if (command.chars().anyMatch(Character::isISOControl)) {
+            return; // such a file name cannot be printed safely, or copied from a screen
+        }
         terminal().err().println(terminal().shown("Next, " + purpose + ":") + "\n  kha " + command);
     }
 

@@ -32,7 +32,7 @@ final class Init extends Subcommand {
             names = "--inventory",
             paramLabel = "FILE",
             description =
-                    "Import hosts, pools, SSH settings, and kubespray's version and networks from this Ansible inventory file or directory.")
+                    "Import hosts, pools and SSH settings from this Ansible inventory file or directory, with kubespray's Kubernetes version, networks, kube-proxy mode and upstream DNS servers.")
     private @Nullable Path inventory;
 
     @Option(

@@ -161,7 +161,7 @@ public final class Main {
         } else if (Guesses.answer(command, args).isPresent()) {
             command.getErr().println(terminal.shown(Guesses.answer(command, args).orElseThrow()));
         } else {
-            command.getErr().println("error[" + ErrorCode.INVALID_CALL + "]: " + e.getMessage());
+            command.getErr().println(terminal.shown("error[" + ErrorCode.INVALID_CALL + "]: " + e.getMessage()));
             CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr());
             command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
         }

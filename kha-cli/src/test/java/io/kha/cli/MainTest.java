@@ -610,6 +610,22 @@ class MainTest {
         fits(kha(1, "plan").out, "quorum");
     }
 
+    @Test
+    void theNextCommandKeepsTheOptions_andCanBeCopied() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        kha(2, "plan --no-handover --cache ./a;b").says(" --no-handover", " --cache '", "/a;b'");
+        assertEquals("", kha(2, "plan --cache ./a\033b").err);
+    }
+
+    @Test
+    void mistakenOptionsAreExplainedWithinTheWindow() {
+        window = new Window(40);
+        for (var line : List.of("init --pod-network-cidr=10.0.0.0/16", "history --revision last")) {
+            var said = kha(1, line).err;
+            assertTrue(said.lines().allMatch(it -> it.length() <= 40), said);
+        }
+    }
+
     /** Leaves a row of 100 by 30 for the prompt. */
     private static void fits(String screen, String mainFact) {
         assertTrue(screen.lines().limit(2).anyMatch(line -> line.contains(mainFact)), screen);

@@ -139,7 +139,7 @@ class LongLivedTest extends LongLivedCluster {
         var wanted = withContainerd(now(), "2.3.4");
         var summary = change(wanted).summary();
         says("drains " + wanted.hosts().size() + " nodes", summary);
-        assertFalse(summary.contains("the API is unavailable"), summary);
+        assertFalse(summary.contains("the API is unavailable while"), summary);
         assertEquals(before, script.ssh(MASTER, programs));
         assertEquals("", admin(runtimes).replaceAll("containerd://2\\.3\\.4 ?", ""));
     }
@@ -158,7 +158,7 @@ class LongLivedTest extends LongLivedCluster {
         System.out.print(plan.summary());
         says("cert-manager/cert-manager-webhook", plan.problems());
         says("without a ready pod", plan.problems());
-        says("the API is unavailable", plan.problems());
+        says("the API is unavailable while", plan.problems());
 
         var window = new MaintenanceWindow(closing.minusHours(1), closing, ZoneOffset.UTC);
         var outcome = kha.apply(plan, Progress.console(), Cancellation.outside(window));

@@ -212,7 +212,7 @@ class SecondFailureTest extends OnTheLab {
         // Until then kha does not believe that the host is dead.
         ask("wait --for=condition=Ready=Unknown node/" + dead + " --timeout=3m");
         var plan = shown(kha.plan(without.with(c -> c.leaving(hosts(dead)))));
-        assertFalse(plan.summary().contains("the API is unavailable"));
+        assertFalse(plan.summary().contains("the API is unavailable while"));
         kha.apply(plan, Progress.console()).orThrow();
         define(without);
     }

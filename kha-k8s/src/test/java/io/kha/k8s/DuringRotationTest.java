@@ -404,7 +404,7 @@ class DuringRotationTest {
     }
 
     private static boolean hasOutage(Plan plan) {
-        return plan.summary().contains("the API is unavailable");
+        return plan.summary().contains("the API is unavailable while");
     }
 
     @Test

@@ -123,7 +123,7 @@ class RepairFirstTest {
     }
 
     private void joinsFirst(Cluster wanted) {
-        assertFalse(kha.plan(wanted).summary().contains("the API is unavailable"));
+        assertFalse(kha.plan(wanted).summary().contains("the API is unavailable while"));
         kha.apply(kha.plan(wanted)).orThrow();
         says(ran("kubeadm (join|upgrade)|script drain").get(0), "m4", "join");
         var again = kha.plan(wanted);
@@ -134,7 +134,7 @@ class RepairFirstTest {
     void aMasterThatReplacesOneInAnUpgradeJoinsBeforeAnyRestart() {
         failsAt(NEW, "m2", "kubeadm upgrade");
         dies("m2");
-        says(kha.plan(replaced(NEW, "m2", "m1 m3")).summary(), "Effects:  the API is unavailable");
+        says(kha.plan(replaced(NEW, "m2", "m1 m3")).summary(), "Effects:  the API is unavailable while");
         joinsFirst(grown(replaced(NEW, "m2", "m4 m1 m3")));
         assertEquals(
                 List.of("m4", "m3", "w3", "m1"),

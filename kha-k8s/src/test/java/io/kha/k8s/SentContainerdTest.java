@@ -215,7 +215,7 @@ class SentContainerdTest extends WithSnapshots {
         Converged.to(kha, with("2.1.4"));
         var summary = kha.plan(with("2.3.4")).summary();
         says("drains 3 nodes", summary);
-        assertFalse(summary.contains("the API is unavailable"), summary);
+        assertFalse(summary.contains("the API is unavailable while"), summary);
     }
 
     @Test

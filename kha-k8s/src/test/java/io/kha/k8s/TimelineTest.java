@@ -8,6 +8,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Event;
 import io.kha.Kha;
+import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.RunEvent;
 import io.kha.Timeline;
@@ -62,7 +63,11 @@ class TimelineTest {
         var fleet = SimulatedFleet.of(cluster);
         fleet.failAlways(point -> point.op() != null, Failure.exit(1, "<first>\nsecond"));
         try (var kha = Kha.over(fleet, o -> o.listener(timeline))) {
-            var page = timeline.toHtml(kha.apply(kha.plan(cluster)));
+            var failed = (Outcome.Failed) kha.apply(kha.plan(cluster));
+            var elsewhere = new io.kha.Failure("other", "a/step", "", 1, "no disk", "add one");
+            var both = timeline.toHtml(new Outcome.Failed(elsewhere, 0, failed.remaining()));
+            assertTrue(both.contains("no disk") && both.contains("&lt;first&gt;"), both);
+            var page = timeline.toHtml(failed);
             assertTrue(page.contains("&lt;first&gt;\n") && page.contains("apply again"), page);
             assertTrue(timeline.toHtml().contains("&lt;first&gt;\nsecond"));
         }

@@ -1,5 +1,6 @@
 package io.kha.internal.document;
 
+import io.kha.Failure;
 import io.kha.Outcome;
 import io.kha.RunEvent;
 import io.kha.internal.render.Text;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An apply as a page with a time line: the steps of each host, and the longest chain of steps that waited for each other. */
@@ -51,10 +53,12 @@ public final class ApplyPage {
     }
 
     private String html(RunEvent event, @Nullable Outcome outcome) {
-        var problems = outcome instanceof Outcome.Failed failed ? List.of(failed.failure().message()) : all.values().stream()
+        var failure = outcome instanceof Outcome.Failed failed ? List.of(failed.failure()) : List.<Failure>of();
+        var others = all.values().stream()
                 .filter(work -> !work.failure().isEmpty())
-                .map(work -> Shown.lines(work.host() + ": " + work.step() + ": " + work.failure()))
-                .toList();
+                .filter(work -> failure.stream().noneMatch(it -> it.host().equals(work.host()) && it.step().equals(work.step())))
+                .map(work -> Shown.lines(work.host() + ": " + work.step() + ": " + work.failure()));
+        var problems = Stream.concat(failure.stream().map(Failure::message), others).toList();
         var values = new LinkedHashMap<String, Object>();
         values.put("title", "Apply to " + event.cluster());
         values.put("passed", false);

@@ -17,12 +17,18 @@ final class Clauses {
 
     private static final Pattern SNIPPET = Pattern.compile("`.* .*`|--pin .*|\\w+: .*");
 
+    /** A longer text stays whole, because unbalanced quotes and brackets take quadratic time. */
+    static final int LONGEST = 10_000;
+
     private record Span(int start, int end) {}
 
     private Clauses() {}
 
     /** Splits a text after each ": ", "; " and ". ". The parts keep their separators. */
     static List<String> of(String text) {
+        if (text.length() > LONGEST) {
+            return List.of(text);
+        }
         var masked = new StringBuilder(text);
         units(text).forEach(it -> masked.replace(it.start, it.end, "x".repeat(it.end - it.start)));
         var parts = new ArrayList<String>();
@@ -46,7 +52,7 @@ final class Clauses {
     private static List<Span> units(String text) {
         var units = new ArrayList<Span>();
         var unit = UNIT.matcher(text);
-        for (int at = 0; unit.find(at); ) {
+        for (int at = 0; text.length() <= LONGEST && unit.find(at); ) {
             at = unit.group("open") == null ? unit.end() : closed(text, unit.end());
             units.add(new Span(unit.start(), at));
         }

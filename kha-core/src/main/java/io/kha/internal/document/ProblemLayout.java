@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +31,6 @@ public final class ProblemLayout {
 
     private static final String SNIPPET = " ".repeat(10);
     private static final int SHORT = 60;
-    private static final int NAMED = 10;
     private static final Pattern WORD = Pattern.compile("( *)((?:" + Clauses.QUOTED + "|--pin |[^ ])++)");
 
     /** A heading of a plan, such as "Effects:". The prose below it is indented as far as snippets are. */
@@ -48,22 +48,22 @@ public final class ProblemLayout {
         return Lists.grouped(problems, it -> label(it) + RootCauses.general(words(it), it.where(), addresses))
                 .values()
                 .stream()
-                .map(ProblemLayout::alike)
+                .map(alike -> alike(alike, Integer.MAX_VALUE))
                 .collect(Collectors.joining());
     }
 
-    /** One block for problems that differ only in their host. The texts are those of the first. */
-    static String alike(List<Diagnostic> alike) {
+    /** One block for problems that differ only in their host. It has the first problem's texts, and shortens a list of more than {@code most} places. */
+    static String alike(List<Diagnostic> alike, int most) {
         var first = alike.get(0);
         var places = alike.stream().map(ProblemLayout::place).distinct().toList();
         var where = places.size() == 1 || alike.stream().allMatch(it -> words(it).equals(words(first)))
-                ? named(places)
-                : places.get(0) + " (likewise " + named(places.subList(1, places.size())) + ")";
+                ? named(places, most)
+                : places.get(0) + " (likewise " + named(places.subList(1, places.size()), most) + ")";
         return block(label(first), where, first.what(), first.remedy());
     }
 
-    private static String named(List<String> places) {
-        return places.size() > NAMED ? Lists.few(places) : String.join(", ", places);
+    private static String named(List<String> places, int most) {
+        return places.size() > most ? Lists.few(places) : String.join(", ", places);
     }
 
     private static String words(Diagnostic it) {
@@ -78,7 +78,7 @@ public final class ProblemLayout {
                 ? it.source().orElse("")
                 : it.source().map(file -> file + ":").orElse("line ") + it.line().getAsInt()
                         + (it.column().isEmpty() ? "" : ":" + it.column().getAsInt());
-        return Stream.of(position, it.where())
+        return Stream.of(Shown.visible(position), it.where())
                 .filter(part -> !part.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(": "));
@@ -159,7 +159,7 @@ public final class ProblemLayout {
         boolean section = false;
         for (var line : text.split("\n", -1)) {
             section = line.startsWith(SNIPPET) ? section : SECTION.matcher(line).lookingAt();
-            boolean whole = line.startsWith(OUTPUT) || (line.startsWith(SNIPPET) && !section);
+            boolean whole = line.length() > Clauses.LONGEST || line.startsWith(OUTPUT) || (line.startsWith(SNIPPET) && !section);
             int depth = Math.max(section ? SNIPPET.length() : 0, line.length() - line.stripLeading().length());
             var indent = " ".repeat(depth + (line.startsWith("help: ", depth) ? 6 : 2));
             lines.add(whole || line.length() <= columns ? line : broken(line, indent, columns));

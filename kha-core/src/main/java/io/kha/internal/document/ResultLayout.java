@@ -20,6 +20,8 @@ public final class ResultLayout {
     /** How many rows of 100 columns a failure gives to a command's output, so that it fits a screen of 30 rows. */
     private static final int OUTPUT_ROWS = 14;
 
+    private static final int NAMED_HOSTS = 10;
+
     private ResultLayout() {}
 
     /** A message that lists its problems gets a block for each, and its introduction as the last line. */
@@ -106,7 +108,7 @@ public final class ResultLayout {
         for (var group : groups) {
             text.append('\n')
                     .append(ProblemLayout.alike(
-                            group.stream().map(ResultLayout::brief).toList()));
+                            group.stream().map(ResultLayout::brief).toList(), NAMED_HOSTS));
             int more = group.stream().mapToInt(it -> it.brief().consequences()).sum();
             if (more > 0) {
                 text.append("  note: this also explains " + more + (more == 1 ? " other finding\n" : " other findings\n"));
