@@ -115,9 +115,10 @@ public final class Loss implements JsonDocument {
             if (!ACCEPTABLE.contains(kind)) {
                 throw ErrorCode.INVALID_CALL.exception(Shown.quoted(kind)
                         + (NEVER_ACCEPTABLE.contains(kind)
-                                ? " can never be accepted by kind: each such plan needs its own approval"
+                                ? " is a kind of loss that can never be accepted in advance: review the plan,"
+                                        + " then approve it at the prompt or with --confirm (in Java, check Plan.destroys)"
                                 : " is not a kind of loss")
-                        + ". These kinds can be accepted: " + String.join(", ", ACCEPTABLE));
+                        + ". These kinds of loss can be accepted in advance: " + String.join(", ", ACCEPTABLE));
             }
         }
         return loss -> loss.isAcceptable() && accepted.contains(loss.kind);

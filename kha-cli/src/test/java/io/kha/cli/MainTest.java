@@ -201,7 +201,7 @@ class MainTest {
     @Test
     void anApplyOutsideItsWindowChangesNothing() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
-        kha(1, "apply --yes --window 04:00").says("is not a window", "22:00-04:00");
+        kha(1, "apply --yes --window 04:00").says("is not a maintenance window", "22:00-04:00");
         var hour = LocalTime.of(
                 fleet.clock().instant().atZone(ZoneId.systemDefault()).getHour(), 0);
         var apply = "apply --yes --window " + hour.minusHours(2) + "-";

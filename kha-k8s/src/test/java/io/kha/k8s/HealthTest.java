@@ -220,7 +220,7 @@ class HealthTest {
         var dropped = INIT.with(c -> c.masters(hosts(2, 3)));
         var alive = kha.verify(dropped).toString();
         says(alive, "works but differs from the definition, can take 1 failure");
-        assertFalse(alive.contains("repair the other members"), alive);
+        assertFalse(alive.contains("repair the unhealthy etcd members"), alive);
         fleet.host("h1").delete("/etc/kubernetes/manifests/etcd.yaml");
         fleet.advance(Duration.ofMinutes(1));
         is(dropped, ONE_DEAD);

@@ -183,8 +183,8 @@ public record PlanDocument(
         int limit = (int) Math.min(Runtime.getRuntime().maxMemory() / 6, 1 << 30) >> 20 << 20;
         var given = GivenFile.read(file, limit).asText(file);
         if (!given.trouble().isEmpty()) {
-            throw ErrorCode.LOCAL_IO.exception("the plan's file cannot be read: " + given.trouble()
-                    + (file.toFile().length() > limit ? MORE_HEAP : ""));
+            throw ErrorCode.LOCAL_IO.exception("the saved plan cannot be read: " + given.trouble()
+                    + (file.toFile().length() > limit ? MORE_HEAP : ": check the path, or save the plan again"));
         }
         return GivenText.of(given.bytes());
     }

@@ -137,7 +137,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
             if (status.leader().isEmpty()) {
                 findings.add(error(
                         host.name(),
-                        "the member reports no leader",
+                        "the etcd member reports no leader",
                         "verify again; if the error stays, read the member's log on the host"));
             } else {
                 leaders.add(status.leader());
@@ -147,14 +147,14 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
             findings.addAll(0, dataless);
             unhealthy.forEach((host, cause) -> findings.add(error(
                     host,
-                    "the member is not healthy: " + cause
+                    "the etcd member is not healthy: " + cause
                             + fault(host, fleet).map(it -> "; " + it.what()).orElse(""),
                     "apply a plan to start the member, or read its log on the host")));
         }
         if (leaders.size() > 1) {
             findings.add(error(
                     "",
-                    "the members do not agree on a leader: " + leaders,
+                    "the etcd members do not agree on a leader: " + leaders,
                     "verify again; if the error stays, check the network between the members"));
         }
         findings.addAll(alarms.findings(ID));
@@ -296,12 +296,12 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         if (healthy == members || healthy > quorum) {
             return Optional.empty();
         }
-        var seen = healthy + " of " + members + " members are known to be healthy, and etcd needs " + quorum;
+        var seen = healthy + " of " + members + " etcd members are known to be healthy, and a quorum needs " + quorum;
         return Optional.of(new Finding(
                 Severity.ERROR,
                 ID,
                 "",
                 healthy == quorum ? "one more failure stops etcd and the API: " + seen : seen,
-                healthy > 0 ? "repair the other members first" : withoutQuorum));
+                healthy > 0 ? "repair the unhealthy etcd members first" : withoutQuorum));
     }
 }

@@ -15,11 +15,11 @@ class EtcdCheckTest {
         1 | 1 |
         3 | 3 |
         4 | 5 |
-        0 | 1 | 0 of 1 members are known to be healthy, and etcd needs 1
-        2 | 3 | one more failure stops etcd and the API: 2 of 3 members are known to be healthy, and etcd needs 2
-        1 | 3 | 1 of 3 members are known to be healthy, and etcd needs 2
-        3 | 4 | one more failure stops etcd and the API: 3 of 4 members are known to be healthy, and etcd needs 3
-        3 | 5 | one more failure stops etcd and the API: 3 of 5 members are known to be healthy, and etcd needs 3
+        0 | 1 | 0 of 1 etcd members are known to be healthy, and a quorum needs 1
+        2 | 3 | one more failure stops etcd and the API: 2 of 3 etcd members are known to be healthy, and a quorum needs 2
+        1 | 3 | 1 of 3 etcd members are known to be healthy, and a quorum needs 2
+        3 | 4 | one more failure stops etcd and the API: 3 of 4 etcd members are known to be healthy, and a quorum needs 3
+        3 | 5 | one more failure stops etcd and the API: 3 of 5 etcd members are known to be healthy, and a quorum needs 3
         """)
     void margin(int healthy, int members, String what) {
         assertEquals(
