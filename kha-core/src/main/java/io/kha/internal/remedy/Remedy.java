@@ -70,7 +70,7 @@ public enum Remedy {
     // What an operator does in an incident
     REACH("make %s reachable", "make %s reachable"),
     ALLOW_EVICTION("let the PDB allow an eviction", "let the PDB allow an eviction"),
-    MAKE_ROOM("remove what keeps the pods from running", "remove what keeps the pods from running"),
+    MAKE_ROOM("fix what prevents the pods from running", "fix what prevents the pods from running"),
     GIVE_KEYS("define the encryption keys again", "define the encryption keys again"),
     AS_IN_BACKUP("change the definition to match the backup", "change the definition to match the backup"),
     ADD_MASTER("add a master", "add a master"),
