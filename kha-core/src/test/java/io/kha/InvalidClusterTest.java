@@ -49,7 +49,7 @@ class InvalidClusterTest {
     @Test
     void aStackedEtcdFromBinariesIsOneProblem() {
         assertEquals(
-                "etcd: a stacked etcd needs kubeadm, but the definition has binaries",
+                "etcd: a stacked etcd needs kubeadm, but the definition sets `binaries`, which installs Kubernetes without kubeadm",
                 problems("prod", c -> c.binaries(Binaries.units()).etcd(Etcd.stacked())));
     }
 

@@ -48,7 +48,7 @@ public final class Recipe {
                 }
             }
             if (!p.gate().isEmpty() && places.getOrDefault(p.gate(), place) <= place) {
-                throw new IllegalArgumentException(p.step().id() + " has the gate " + p.gate()
+                throw new IllegalArgumentException(p.step().id() + " is set to wait (Placement.rolling) for " + p.gate()
                         + ", which is not a later step; the steps are " + ids);
             }
         }

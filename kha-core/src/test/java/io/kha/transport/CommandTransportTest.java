@@ -106,8 +106,8 @@ class CommandTransportTest {
     @SuppressWarnings("NullAway") // a user's mistake
     void withoutAClientNothingRuns() {
         for (var given : Arrays.<List<String>>asList(List.of(), null, Arrays.asList("false", null))) {
-            refused(Kind.REFUSED, "argument list", CommandTransport.ofLine(h -> given));
-            refused(Kind.REFUSED, "argument list", CommandTransport.ofArguments(h -> given));
+            refused(Kind.REFUSED, "returned no usable command", CommandTransport.ofLine(h -> given));
+            refused(Kind.REFUSED, "returned no usable command", CommandTransport.ofArguments(h -> given));
         }
     }
 }

@@ -56,7 +56,7 @@ final class BinariesCheck implements Check {
         if (!names.isEmpty() && !(draft.programs() instanceof Programs.Present)) {
             findings.error(
                     "binaries.packages",
-                    "binaries.packages and programs both name a source for the Kubernetes binaries",
+                    "`binaries.packages` and `programs` both name a source for the Kubernetes binaries",
                     "set " + findings.syntax(Remedy.SET_PRESENT) + ", or remove the packages");
         }
         names.stream()

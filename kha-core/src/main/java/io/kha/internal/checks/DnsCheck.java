@@ -33,7 +33,7 @@ final class DnsCheck implements Check {
             findings.error(
                     "dns",
                     "the cluster has no DNS to apply these settings to",
-                    "remove dns, or let binaries install the DNS");
+                    "remove `dns` from the definition, or remove `binaries.withoutDns` so that kha installs CoreDNS");
         } else if (VersionCheck.lacks(draft, Release::hasCoreDns)) {
             findings.error(
                     "dns",

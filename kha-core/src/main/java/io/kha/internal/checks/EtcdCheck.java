@@ -99,7 +99,7 @@ final class EtcdCheck implements Check {
                     "set only dataDir and extraArgs, or " + external);
         }
         if (draft.binaries() != null) {
-            findings.error("etcd", "a stacked etcd needs kubeadm, but the definition has binaries", external);
+            findings.error("etcd", "a stacked etcd needs kubeadm, but the definition sets `binaries`, which installs Kubernetes without kubeadm", external);
         }
         if (VersionCheck.lacks(draft, Release::stacksEtcd)) {
             findings.error(
@@ -113,7 +113,7 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd.programs",
                     "etcd runs in containers, which use the binaries in their image",
-                    "remove programs, or use " + findings.syntax(Remedy.ETCD_UNIT));
+                    "remove `programs`, or use " + findings.syntax(Remedy.ETCD_UNIT));
         } else if (!etcd.containers(runtime) && etcd.image().isPresent()) {
             findings.error(
                     "etcd.image",

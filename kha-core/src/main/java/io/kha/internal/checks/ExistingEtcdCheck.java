@@ -126,7 +126,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
                     "remove them, or " + own);
         }
         if (draft.binaries() != null) {
-            findings.error("etcd", "an existing etcd needs kubeadm, but the definition has binaries", own);
+            findings.error("etcd", "an existing etcd needs kubeadm, but the definition sets `binaries`, which installs Kubernetes without kubeadm", own);
         }
         if (draft.version().filter(version -> !version.atLeast(1, 22)).isPresent()) {
             findings.error("etcd", "an existing etcd needs Kubernetes 1.22 or later", "upgrade Kubernetes, or " + own);

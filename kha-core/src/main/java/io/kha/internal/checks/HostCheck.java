@@ -162,7 +162,7 @@ final class HostCheck implements Check {
                 findings.error(
                         named.where(),
                         Shown.plain(named.host().address()) + " is also the address of " + sameAddress.where(),
-                        "name the host in one place only (a new host at an old address needs no entry in leaving)");
+                        "name the host in one place only (a new host at an old address needs no entry in `leaving`)");
             } else if (sameAddress != null && sameAddress.host().equals(named.host())) {
                 duplicate(sameAddress, named, findings);
             } else if (sameAddress != null) {

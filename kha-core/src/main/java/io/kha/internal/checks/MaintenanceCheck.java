@@ -71,7 +71,7 @@ final class MaintenanceCheck implements Check {
 
     private static void gates(String where, List<Gate> gates, Draft draft, Findings findings) {
         if (!gates.isEmpty() && VersionCheck.lacks(draft, Release::isMaintained)) {
-            findings.error(where, "nodes before Kubernetes 1.15 cannot be drained by kha", "remove the gates");
+            findings.error(where, "nodes before Kubernetes 1.15 cannot be drained by kha", "remove maintenance.beforeDrain and maintenance.afterReturn");
         }
         for (int i = 0; i < gates.size(); i++) {
             gate(where + "[" + i + "]", gates.get(i), findings);

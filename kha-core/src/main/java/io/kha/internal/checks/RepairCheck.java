@@ -24,7 +24,7 @@ final class RepairCheck implements Check {
                         WHERE,
                         Shown.quoted(name) + " is not a master, a worker or an etcd member",
                         "give the name or the address of one of them (" + Lists.few(names)
-                                + "); name a host that will not come back only in leaving"));
+                                + "); name a host that will not come back only in `leaving`"));
         if (VersionCheck.lacks(draft, Release::isMaintained)) {
             findings.error(WHERE, "nodes before Kubernetes 1.15 cannot be drained by kha", "remove the setting");
         }

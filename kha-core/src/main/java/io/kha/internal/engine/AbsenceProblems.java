@@ -35,7 +35,7 @@ final class AbsenceProblems {
                     Problem.warning(
                             host.name(),
                             "the leaving host is neither drained nor reset: " + silence + lostLogin(host),
-                            "check the address, and keep the host switched off; if the host comes back, keep it in leaving and apply again to reset it"));
+                            "check the address, and keep the host switched off; if the host comes back, keep it in `leaving` and apply again to reset it"));
         }
         if (job.absent().contains(host.name())) {
             return Optional.of(Problem.warning(

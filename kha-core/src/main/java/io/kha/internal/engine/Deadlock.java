@@ -90,8 +90,8 @@ final class Deadlock {
     private static Problem nowhere(Placement p) {
         return Problem.error(
                 p.step().id(),
-                "the step waits for " + p.gate() + " before each next host, but no host of this cluster has this gate",
-                "name another gate (Placement.rolling), or place " + p.gate() + " on a host");
+                "this rolling step waits for the step `" + p.gate() + "` before it moves to the next host, but that step runs on no host",
+                "name another step to wait for (Placement.rolling), or place the step `" + p.gate() + "` on a host");
     }
 
     /**

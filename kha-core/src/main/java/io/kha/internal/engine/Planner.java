@@ -95,9 +95,9 @@ final class Planner {
         } while (revise() || unfit.leaveOut(problems));
         asking.forEach((node, u) -> problems.add(Problem.error(
                 where(node),
-                "the step still asks for new reads after " + ROUNDS + " rounds, the last for " + ReadName.of(u.read())
+                "the Java code of this step still asks for more data from the cluster after " + ROUNDS + " rounds, the last for " + ReadName.of(u.read())
                         + " of " + u.host(),
-                "make the step announce its reads (Step.reads), and ask for the same reads each time")));
+                "list the files, commands and objects that the step needs in Step.reads, and ask for the same ones on every call")));
         problems.addAll(Deadlock.problems(cluster, postponements.agenda().ordered(recipe), steps));
         steps.replaceAll(digests::recorded);
         nameLosses();

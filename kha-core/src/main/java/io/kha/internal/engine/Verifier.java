@@ -221,8 +221,8 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 Finding.Severity.ERROR,
                 check.id(),
                 "",
-                "the check still asks for new reads after " + ROUNDS + " rounds",
-                "make the check announce its reads (Check.reads), and ask for the same reads each time"));
+                "the Java code of this check still asks for more data from the cluster after " + ROUNDS + " rounds",
+                "list the files, commands and objects that the check needs in Check.reads, and ask for the same ones on every call"));
     }
 
     private void readFurther(Check check, Fleet fleet) throws InterruptedException {

@@ -154,8 +154,8 @@ class GateTest {
     @Test
     void oneThatCannotHoldIsRefused() {
         assertEquals(
-                "restart: the step waits for well before each next host, but no host of this cluster has this gate: name another gate"
-                        + " (Placement.rolling), or place well on a host",
+                "restart: this rolling step waits for the step `well` before it moves to the next host, but that step runs on no host: name another step to wait for"
+                        + " (Placement.rolling), or place the step `well` on a host",
                 problem(rolling("m1", "m2"), Placement.on(c -> List.of(), ON_HOST)));
         assertTrue(
                 problem(rolling("m1", "m2", "m3"), Bench.on("m3", ON_HOST))

@@ -93,7 +93,7 @@ class VerifierTest {
                                     + " everything else from hosts",
                             "WARNING own/first found",
                             "ERROR own/findings" + broke,
-                            "ERROR own/asking the check still asks for new reads after 5 rounds",
+                            "ERROR own/asking the Java code of this check still asks for more data from the cluster after 5 rounds",
                             "WARNING own/last found"),
                     own);
             assertTrue(report.checks().contains("own/reads"));

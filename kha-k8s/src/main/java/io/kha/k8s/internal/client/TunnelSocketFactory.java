@@ -61,7 +61,7 @@ public final class TunnelSocketFactory extends SocketFactory implements AutoClos
                 }
             });
         } catch (RejectedExecutionException e) {
-            throw (SocketException) new SocketException("the client is closed").initCause(e);
+            throw (SocketException) new SocketException("the Kubernetes API client is closed").initCause(e);
         }
     }
 
