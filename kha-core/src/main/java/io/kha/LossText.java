@@ -1,6 +1,8 @@
 package io.kha;
 
+import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.StepsText;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,17 +60,16 @@ final class LossText {
                         Loss::what,
                         LinkedHashMap::new,
                         Collectors.mapping(Loss::where, Collectors.toCollection(LinkedHashSet::new))));
-        var text = new StringBuilder();
+        var lines = new ArrayList<String>();
         places.forEach((what, where) -> {
             boolean many = where.size() > FEW
                     && losses.stream()
                             .allMatch(it -> !it.what().equals(what) || it.kind().equals(Loss.OBJECT));
-            text.append(
-                    "- " + (many ? counted(Loss.OBJECT, where.size()) : String.join(", ", where)) + ": " + what + "\n");
+            lines.add((many ? counted(Loss.OBJECT, where.size()) : String.join(", ", where)) + ": " + what);
             if (many) {
-                text.append("    " + StepsText.wrapped(String.join(", ", new TreeSet<>(where)), "    ") + "\n");
+                StepsText.wrapped(String.join(", ", new TreeSet<>(where)), "").lines().forEach(line -> lines.add("  " + line));
             }
         });
-        return text.toString();
+        return lines.isEmpty() ? "" : HighlightsText.labelled("Destroys:", lines);
     }
 }

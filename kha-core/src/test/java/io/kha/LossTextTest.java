@@ -13,10 +13,10 @@ class LossTextTest {
                 .map(name -> Loss.of(Loss.OBJECT, Fleet.API.name(), "shop/Secret/" + name, "charts/removed", "deleted"))
                 .toList();
         assertEquals("""
-                - 11 objects: deleted
-                    shop/Secret/a, shop/Secret/b, shop/Secret/c, shop/Secret/d, shop/Secret/e, shop/Secret/f, shop/Secret/g, shop/Secret/h,
-                    shop/Secret/i, shop/Secret/j, shop/Secret/k
+                Destroys: 11 objects: deleted
+                            shop/Secret/a, shop/Secret/b, shop/Secret/c, shop/Secret/d, shop/Secret/e, shop/Secret/f, shop/Secret/g, shop/Secret/h,
+                            shop/Secret/i, shop/Secret/j, shop/Secret/k
                 """, LossText.listed(losses));
-        assertEquals("- shop/Secret/k, shop/Secret/j: deleted\n", LossText.listed(losses.subList(0, 2)));
+        assertEquals("Destroys: shop/Secret/k, shop/Secret/j: deleted\n", LossText.listed(losses.subList(0, 2)));
     }
 }

@@ -2,4 +2,4 @@ use: ordinary
 files: {/state/agent: "False|containerd://c0ffee\n"}
 calls: [as_node get pods *]
 exit: 1
-output: mends the pod, first make that change with kubectl too
+output: fixes the pod, first make that change with kubectl too

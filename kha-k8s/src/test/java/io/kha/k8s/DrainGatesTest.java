@@ -346,6 +346,12 @@ class DrainGatesTest {
     }
 
     @Test
+    void aCommandThatNeedsAShellPassesOnSimulatedHosts() {
+        kha.apply(kha.plan(updated(m -> m.beforeDrain(Gate.command("test -d \"/data\" && nosuch")))))
+                .orThrow();
+    }
+
+    @Test
     void badGatesAreRefused() {
         for (var bad : List.of(
                 Gate.command(" "),

@@ -156,8 +156,8 @@ class HighlightsTest {
         begins(plan(BUILT.replace(", 10.0.0.22", "") + "leaving: [10.0.0.22]"), """
                 Changed:  - worker 10.0.0.22
                           + leaving 10.0.0.22
-                Effects:  drains 10.0.0.22
-                          wipes 10.0.0.22
+                Effects:  drains ip-10-0-0-22
+                          wipes ip-10-0-0-22
                 """);
     }
 
@@ -169,7 +169,7 @@ class HighlightsTest {
                 .orThrow();
         fleet.heal(fleet.host("ip-10-0-0-22"));
         var missed = plan(text.replace("10.0.0.22", "10.0.0.22, 10.0.0.23")).summary();
-        assertTrue(missed.contains("Due:      10.0.0.22: ") && !missed.contains("Drifted:"), missed);
+        assertTrue(missed.contains("Due:      ip-10-0-0-22: ") && !missed.contains("Drifted:"), missed);
         var leaves = plan(text + "leaving: [10.0.0.23]").summary();
         assertTrue(leaves.contains("+ leaving 10.0.0.23") && !leaves.contains("Reverts:"), leaves);
     }
@@ -179,7 +179,7 @@ class HighlightsTest {
         fleet.host("ip-10-0-0-21").sysctl("net.ipv4.ip_forward", "0");
         begins(plan(BUILT + FLAG), """
                 Changed:  apiserver: + event-ttl=2h
-                Drifted:  10.0.0.21: net.ipv4.ip_forward is not 1
+                Drifted:  ip-10-0-0-21: net.ipv4.ip_forward is not 1
                 Effects:  restarts 3 apiservers, one at a time; the API stays available
                 """);
     }
@@ -223,6 +223,8 @@ class HighlightsTest {
                 """;
         var first = plan(text);
         assertTrue(first.summary().contains("Helm installs shop\n"), first::summary);
+        assertTrue(first.summary().contains("creates the workloads default/web\n"), first::summary);
+        assertFalse(first.summary().contains("add-ons"), first::summary);
         kha.apply(first).orThrow();
         Files.writeString(folder.resolve("web.yaml"), WEB.replace("web:1", "web:2"));
         begins(plan(text.replace("1.0.0", "2.0.0")), """
@@ -263,8 +265,8 @@ class HighlightsTest {
         fleet.host("ip-10-0-0-22").delete("/etc/sysctl.d/90-kha.conf");
         begins(plan(BUILT), """
                 History:  the definition is unchanged since revision 1 (..)
-                Drifted:  10.0.0.22: settings are missing, or not set at each boot (operating system)
-                          10.0.0.12: kha-keepalived does not run
+                Drifted:  ip-10-0-0-22: operating system: settings are missing, or not set at each boot
+                          ip-10-0-0-12: kha-keepalived does not run
                 Effects:  no drain, no reboot; all components keep running
                 """);
     }
@@ -285,7 +287,7 @@ class HighlightsTest {
         begins(plan(BUILT), """
                 Reverts:  this undoes revision 2 (..), which is unfinished: its edit was "system sysctl vm.max_map_count 262144 -> 524288"
                 History:  the definition is unchanged since revision 1 (..)
-                Due:      4 hosts: vm.max_map_count is 524288, not 262144 (operating system)
+                Due:      4 hosts: operating system: vm.max_map_count is 524288, not 262144
                 Effects:  no drain, no reboot; all components keep running
                 """);
     }
@@ -305,7 +307,7 @@ class HighlightsTest {
                 """);
         begins(plan(BUILT + FLAG), """
                 History:  no apply is recorded yet, so kha can only compare the definition with the hosts
-                Due:      3 hosts: changes of apiserver (--event-ttl) (Kubernetes configuration)
+                Due:      3 hosts: Kubernetes configuration: changes of apiserver (--event-ttl)
                 Effects:  restarts 3 apiservers, one at a time; the API stays available
                 """);
     }
@@ -363,8 +365,8 @@ class HighlightsTest {
                 """);
         begins(kha.resetHosts(cluster, "ip-10-0-0-22"), """
                 Purpose:  removes hosts from the cluster; the next apply rejoins any that are still defined
-                Effects:  drains 10.0.0.22
-                          wipes 10.0.0.22
+                Effects:  drains ip-10-0-0-22
+                          wipes ip-10-0-0-22
                 """);
         begins(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA), """
                 Purpose:  rotates keys, stage 1 of 3: creates new keys, and trusts both the old and the new ones
@@ -383,6 +385,20 @@ class HighlightsTest {
                 Effects:  this plan stops the API, and reverts every change since the backup
                             help: power off all former hosts of the cluster that are not in the definition
                 """);
+    }
+
+    @Test
+    void aRestoreNamesTheNodesThatItDrops_andTheirRemovalAnnouncesNoDrain() throws IOException {
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(defined(BUILT), backup);
+        var text = BUILT.replace(", 10.0.0.22", "");
+        fleet.cut(fleet.host("ip-10-0-0-22"));
+        var restore = kha.restore(defined(text), backup);
+        assertTrue(restore.summary().contains("keep them powered off: ip-10-0-0-22\n"), restore::summary);
+        kha.apply(restore).orThrow();
+        fleet.heal(fleet.host("ip-10-0-0-22"));
+        var removal = plan(text + "leaving: [10.0.0.22]").summary();
+        assertTrue(removal.contains("Effects:  wipes ip-10-0-0-22\n"), removal);
     }
 
     @Test
@@ -426,7 +442,7 @@ class HighlightsTest {
                     Changed:  apiserver: + event-ttl=2h
                     Effects:  the API is unavailable while the only apiserver restarts
                                 help: apply in a maintenance window
-                              restarts kube-apiserver on 10.0.0.1
+                              restarts kube-apiserver on ip-10-0-0-1
                     """);
         }
     }

@@ -241,7 +241,7 @@ class NetworkTrapsTest extends WithSnapshots {
         says("ip-10-0-0-1 or ip-10-0-0-2 or ip-10-0-0-3, which have the same host name", status.unknown());
         var report = kha.run(kha.drill(cluster, d -> d.parts(Drill.SCHEDULER)));
         says(
-                "kha cannot tell which host leads scheduler, so nothing was stopped",
+                "kha cannot tell which host is the leader of scheduler, so nothing was stopped",
                 report.toString().replaceAll("\\s+", " "));
     }
 

@@ -357,7 +357,7 @@ class RepairTest {
         kha.apply(kha.restore(out, backup)).orThrow();
         apply(out);
         assertTrue(isCordoned("w1"));
-        says(kha.undoRestore(out).problems(), "restore/restarted", "can keep its old pods on all nodes");
+        says(kha.undoRestore(out).problems(), "restore: ", "can keep its old pods on all nodes");
     }
 
     @Test

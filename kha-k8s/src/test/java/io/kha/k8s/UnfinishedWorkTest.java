@@ -80,7 +80,7 @@ class UnfinishedWorkTest extends WithSeededHosts {
                 remedy());
         assertEquals(remedy(), report.findings().get(0).remedy());
         assertEquals(
-                "Kubernetes 1.36.2 is not in place everywhere",
+                "Kubernetes 1.36.2 is not rolled out to all nodes yet",
                 kha.status(cluster).unfinished().get(0).what());
         assertEquals(List.of("upgrade[m1, m2, m3, w1]", "apply[]"), unfinished());
 

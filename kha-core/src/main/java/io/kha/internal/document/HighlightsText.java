@@ -59,7 +59,8 @@ public final class HighlightsText {
         };
     }
 
-    static String labelled(String label, List<String> lines) {
+    /** A section of a plan: the label, and the lines in a column beside it. */
+    public static String labelled(String label, List<String> lines) {
         return label + INDENT.substring(label.length()) + String.join("\n" + INDENT, lines) + "\n";
     }
 

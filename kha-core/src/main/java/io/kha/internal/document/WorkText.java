@@ -23,6 +23,9 @@ public final class WorkText {
                 .filter(step -> step.ops().stream().anyMatch(op -> !WAITS.contains(op.kind())))
                 .toList();
         var topics = Lists.grouped(changing.isEmpty() ? steps : changing, WorkText::topic);
+        if (topics.keySet().stream().anyMatch(topic -> topic.startsWith("add-on "))) {
+            topics.remove("add-ons");
+        }
         var lines = new ArrayList<String>();
         Lists.grouped(List.copyOf(topics.entrySet()), it -> hosts(it.getValue())).forEach((hosts, alike) -> {
             var line = new StringBuilder(hosts.size() == 1 && !hosts.contains(Fleet.API.name())
@@ -66,6 +69,7 @@ public final class WorkText {
             case KUBEADM_INIT -> "kubeadm init";
             case KUBEADM_JOIN, KUBEADM_JOIN_CONTROL_PLANE, KUBEADM_JOIN_STACKED -> "kubeadm join";
             case KUBEADM_RENEWED, KUBEADM_EXPIRED, ETCD_RENEWED, BINARIES_CERTIFICATES -> "certificates";
+            case HOST_HOSTS -> "/etc/hosts";
             case UPGRADE_HOST -> "package update";
             case UPGRADE_IMAGES -> "images";
             case UPGRADE_CONTAINERD, UPGRADE_RUNTIME -> "container runtime";

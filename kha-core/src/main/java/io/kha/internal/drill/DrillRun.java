@@ -159,7 +159,7 @@ public final class DrillRun {
                 .isPresent();
         if (!healthy && cancellation.isCancelled()) {
             events.add(act -> act.problem(
-                    whyCancelled.get(), "the drill was cancelled before the cluster was seen healthy again"));
+                    whyCancelled.get(), "the drill was cancelled before kha could confirm that the cluster is healthy again"));
         } else if (!healthy) {
             var last = target.verify();
             var code = last.healthy() ? ErrorCode.WAIT_TIMED_OUT : Diagnostics.code(last.diagnostics());
@@ -215,8 +215,8 @@ public final class DrillRun {
                 .orElse("");
         return ErrorCode.CONTROL_PLANE_PROBLEM.exception(
                 unknown.isEmpty()
-                        ? "no host leads " + component + ", so nothing was stopped"
-                        : "kha cannot tell which host leads " + component + ", so nothing was stopped: " + unknown);
+                        ? "no host is the leader of " + component + ", so nothing was stopped"
+                        : "kha cannot tell which host is the leader of " + component + ", so nothing was stopped: " + unknown);
     }
 
     /** Stops a part on a host. Returns when it had stopped. */

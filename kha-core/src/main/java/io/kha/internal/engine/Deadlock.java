@@ -52,8 +52,8 @@ final class Deadlock {
         var problems = new ArrayList<Problem>();
         var eased = eased(cluster, recipe.placements(), (id, step) -> {
             if (planned.stream().anyMatch(it -> it.id().equals(id))) {
-                var what = "the step may not run " + (step.before() ? "before " : "after ") + step.anchor()
-                        + " of other hosts, because they would wait for each other";
+                var what = "the order of this custom step is not guaranteed. It may not run " + (step.before() ? "before " : "after ") + step.anchor()
+                        + " of other hosts, because the two steps would wait for each other";
                 problems.add(Problem.warning(id, what, remedy(id, step)));
             }
         });

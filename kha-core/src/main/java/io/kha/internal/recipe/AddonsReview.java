@@ -5,6 +5,7 @@ import io.kha.Chart;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.document.WorkText;
 import io.kha.internal.recipe.addons.Releases;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
@@ -91,11 +92,11 @@ final class AddonsReview {
         if (away.isEmpty()) {
             return List.of();
         }
-        var what = Repairs.absence(away, fleet.cluster()) + ". While a node is down, a DaemonSet that this step changes"
+        var what = Repairs.absence(away, fleet.cluster()) + ". While a node is down, a DaemonSet that this plan changes"
                 + " can keep its old pods on all nodes, although the apply succeeds";
         return plan.steps().stream()
                 .filter(step -> mayRollDaemonSet(step, plan))
-                .map(step -> Problem.warning(step.id(), what, "afterwards " + RepairWaits.STALLED))
+                .map(step -> Problem.warning(WorkText.topic(step), what, "afterwards " + RepairWaits.STALLED))
                 .distinct()
                 .toList();
     }

@@ -4,6 +4,7 @@ import io.kha.Highlight;
 import io.kha.PlannedStep;
 import io.kha.internal.document.WorkText;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -69,12 +70,13 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
         if (!hosts.runs(hosts.named(step.host()))) {
             return Optional.of("not in the cluster yet, and will be set up");
         }
-        if (StepId.DRAINS_ENDED.is(step) && StepId.DRAINS_PACED.isAmong(plan.steps())) {
-            return Optional.empty(); // they are this plan's own
+        if (step.reason().equals(DrainsPaced.UPCOMING)
+                || (StepId.DRAINS_ENDED.is(step) && StepId.DRAINS_PACED.isAmong(plan.steps()))) {
+            return Optional.empty(); // the drains are among this plan's effects
         }
         return (changes(step) && !step.open())
                         || plan.steps().stream().noneMatch(other -> changes(other) && !other.open())
-                ? Optional.of(step.reason().replaceFirst(Shown.BREAK + ".*", "; and more") + " (" + WorkText.topic(step) + ")")
+                ? Optional.of(WorkText.topic(step) + ": " + step.reason().replaceFirst(Shown.BREAK + ".*", "; and more"))
                 : Optional.empty();
     }
 

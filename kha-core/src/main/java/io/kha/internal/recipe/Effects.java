@@ -6,27 +6,32 @@ import io.kha.Loss;
 import io.kha.PlannedStep;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.recipe.addons.AddonRecipe;
+import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.system.SystemPorts;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,6 +71,7 @@ final class Effects {
     private final Set<Outage> outages;
     private final Map<Act, Set<String>> places = new LinkedHashMap<>();
     private final Map<Act, Integer> atOnce = new HashMap<>();
+    private final Set<String> newWorkloads = new HashSet<>();
 
     private Effects(Draft plan, PlanHosts hosts) {
         this.plan = plan;
@@ -95,13 +101,14 @@ final class Effects {
         for (var step : steps) {
             var host = hosts.named(step.host());
             var ops = likelyOps(step, plan);
+            Lists.only(Op.Api.class, ops).forEach(this::noteIfNew);
             var undecided = step.open()
                     && StepId.behind(step.id())
                             .filter(id -> id == StepId.MANIFESTS || id == StepId.MANIFESTS_OBJECTS)
                             .isPresent();
             Stream.concat(ops.stream().flatMap(op -> acts(op, host)), declared(placement, host, ops))
                     .filter(act -> hosts.runs(host) || act.verb().equals("wipe"))
-                    .map(act -> undecided && act.verb().equals("apply") ? new Act("compare", act.object()) : act)
+                    .map(act -> undecided && act.verb().equals("apply") && !newWorkloads.contains(act.object()) ? new Act("compare", act.object()) : act)
                     .forEach(act -> found.computeIfAbsent(act, any -> new LinkedHashSet<>())
                             .addAll(affected(act, placement, host)));
         }
@@ -113,8 +120,25 @@ final class Effects {
 
     private List<String> affected(Act act, @Nullable Placement placement, Host host) {
         return act.verb().equals("drain") && placement != null && placement.step() instanceof Destructive step
-                ? step.drained(host, plan.fleet()).stream().map(Host::name).toList()
+                ? step.drained(host, plan.fleet()).stream().filter(node -> !hasLeft(node)).map(Host::name).toList()
                 : List.of(host.name());
+    }
+
+    /** Whether a leaving host has no Node object to drain. A restore may bring the object back. */
+    private boolean hasLeft(Host host) {
+        var now = PlannedFleet.advisory(plan.fleet());
+        return now.cluster().leaving().contains(host)
+                && Restore.by(plan.recipe()).isEmpty()
+                && Known.orElse(() -> !ApiLists.nodes(now).containsKey(host.name()), false);
+    }
+
+    private void noteIfNew(Op.Api request) {
+        var workload = WORKLOAD.matcher(request.path());
+        var read = new Read.Api(request.path().replaceFirst("\\?.*", ""));
+        if (workload.matches()
+                && Known.orElse(() -> ApiLists.object(PlannedFleet.advisory(plan.fleet()), read).isEmpty(), false)) {
+            newWorkloads.add(workload.group(1) + "/" + workload.group(2));
+        }
     }
 
     private int atOnce(@Nullable Placement placement) {
@@ -265,7 +289,7 @@ final class Effects {
             case "roll" -> "replaces the pods of " + objects + ", by a rolling update";
             case "roll-system" ->
                 "replaces the pods of kube-system, and any of flannel, Calico or Cilium, by a rolling update";
-            case "apply" -> "changes the workloads " + objects + "; pods are replaced if their template changes";
+            case "apply" -> (newWorkloads.contains(act.object()) ? "creates" : "changes") + " the workloads " + objects;
             case "compare" ->
                 "compares the workloads " + objects
                         + " during the apply; pods are replaced only if their template differs";
@@ -296,6 +320,7 @@ final class Effects {
         var away = !Collections.disjoint(outages, EnumSet.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
         var stays = !away && atOnce.getOrDefault(act, 1) == 1 ? "; the API stays available" : "";
         return switch (act.verb().equals("restart") ? act.object() : act.verb()) {
+            case "apply" -> newWorkloads.contains(act.object()) ? "" : "; pods are replaced if their template changes";
             case "reboot" -> away ? "" : "; the API stays available";
             case APISERVER, "etcd" -> stays;
             case "kubelet", "containerd" -> endsPods() ? "" : "; pods keep running";

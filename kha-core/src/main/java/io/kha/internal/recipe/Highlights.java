@@ -36,7 +36,7 @@ public final class Highlights {
         var hosts = new PlanHosts(plan.fleet());
         var purpose = RenewalRecipe.is(plan.recipe())
                 ? Purpose.RENEWAL
-                : Purpose.of(plan.fleet().cluster(), plan.steps(), hosts, applies);
+                : Purpose.of(plan, hosts, applies);
         var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : List.<Highlight>of();
         return refused ? changes : Lists.concat(purpose, changes, Effects.of(plan, hosts));
     }
@@ -167,15 +167,15 @@ public final class Highlights {
                 plan.steps().stream().map(step -> hosts.named(step.host())).collect(Collectors.toSet());
         return Stream.of(
                         version,
-                        added("masters", "master", cluster.masters().stream().filter(host -> !hosts.runs(host)), hosts),
-                        added("workers", "worker", cluster.workers().stream().filter(host -> !hosts.runs(host)), hosts),
-                        added("leaving", "leaving", cluster.leaving().stream().filter(changed::contains), hosts))
+                        added("masters", "master", cluster.masters().stream().filter(host -> !hosts.runs(host))),
+                        added("workers", "worker", cluster.workers().stream().filter(host -> !hosts.runs(host))),
+                        added("leaving", "leaving", cluster.leaving().stream().filter(changed::contains)))
                 .flatMap(edits -> edits)
                 .toList();
     }
 
-    private static Stream<Highlight> added(String list, String role, Stream<Host> some, PlanHosts hosts) {
-        return some.map(host -> hosts.counted(List.of(host.name()), role))
+    private static Stream<Highlight> added(String list, String role, Stream<Host> some) {
+        return some.map(PlanHosts::asDefined)
                 .map(name ->
                         Highlight.of(Highlight.EDIT, list + "." + name, "", name, List.of(), "+ " + role + " " + name));
     }

@@ -104,7 +104,7 @@ public final class NeededFiles {
                                     "downloads.bundle",
                                     "the hosts need files for " + lacking.get(0).architecture()
                                             + ", which the bundle does not have",
-                                    "write a bundle for all of the hosts' architectures")
+                                    "create a bundle for all of the hosts' architectures")
                             : Problem.error(LACKING, "kha has not downloaded " + listed(lacking), "plan again"));
             return problems;
         }
@@ -146,14 +146,14 @@ public final class NeededFiles {
     private static Problem unpinned(List<ReleaseFile> files, Map<String, String> marks) {
         var entries = files.stream()
                 .filter(file -> !"".equals(marks.get(Artifacts.mark(file))))
-                .map(file -> file.id() + ": " + marks.get(Artifacts.mark(file)))
+                .map(file -> "`" + file.id() + ": " + marks.get(Artifacts.mark(file)) + "`")
                 .collect(Collectors.joining(", "));
         return Problem.warning(
                 "downloads.digests",
                 "some downloads have no pinned digest. This affects " + Lists.few(files.stream().map(ReleaseFile::toString).toList()) + ". The site's checksum files detect corruption, but not tampering",
                 entries.isEmpty()
                         ? "plan on real hosts to see the digests, because a simulation downloads nothing"
-                        : "verify these digests, then add them to the definition: `downloads: {digests: {" + entries + "}}`");
+                        : "verify these digests, then add them under `downloads.digests` in the definition: " + entries);
     }
 
     private static String listed(List<ReleaseFile> files) {

@@ -40,14 +40,18 @@ final class PlanHosts {
         return host.equals(Fleet.API) ? !running.isEmpty() : running.contains(host);
     }
 
-    /** One host as the definition has it, which is by its address unless it gives a name; several by their number. */
+    /** One host by its name, several by their number. */
     String counted(List<String> names, String noun) {
         if (names.size() > 1) {
             return names.size() + " " + noun + "s";
         }
         var host = named(names.get(0));
         return host.equals(Fleet.API)
-                ? "the API"
-                : Host.of(host.address()).name().equals(host.name()) ? host.address() : host.name();
+                ? "the API" : host.name();
+    }
+
+    /** A host as the definition has it, which is by its address unless it gives a name. */
+    static String asDefined(Host host) {
+        return Host.of(host.address()).name().equals(host.name()) ? host.address() : host.name();
     }
 }

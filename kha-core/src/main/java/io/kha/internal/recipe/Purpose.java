@@ -4,9 +4,11 @@ import io.kha.Addon;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Highlight;
-import io.kha.PlannedStep;
+import io.kha.NodeProxy;
 import io.kha.Rotation;
 import io.kha.internal.model.NetworkChart;
+import io.kha.internal.recipe.restore.Restore;
+import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
@@ -19,7 +21,9 @@ final class Purpose {
 
     private Purpose() {}
 
-    static List<Highlight> of(Cluster cluster, List<PlannedStep> steps, PlanHosts hosts, boolean applies) {
+    static List<Highlight> of(Draft plan, PlanHosts hosts, boolean applies) {
+        var cluster = plan.fleet().cluster();
+        var steps = plan.steps();
         var stage = StepId.stage(steps);
         if (stage.isPresent()) {
             return Lists.concat(
@@ -41,7 +45,7 @@ final class Purpose {
             return said("restore", "abandons an unfinished restore: etcd keeps its data");
         }
         if (StepId.RESTORE_SWAPPED.isAmong(steps)) {
-            return said("restore", "restores the cluster from a backup");
+            return Lists.concat(said("restore", "restores the cluster from a backup"), dropped(plan));
         }
         if (Trait.ENDS_RESTORE.isAmong(steps)) {
             return said("restore", "finishes an interrupted restore");
@@ -50,6 +54,15 @@ final class Purpose {
             return said("adopt", "adopts a running cluster, which kha maintains from now on");
         }
         return !applies || cluster.hosts().stream().anyMatch(hosts::runs) ? List.of() : build(cluster);
+    }
+
+    private static List<Highlight> dropped(Draft plan) {
+        var names = Restore.by(plan.recipe())
+                .map(restore -> restore.droppedNodes(plan.fleet().cluster()))
+                .orElse(List.of());
+        return names.isEmpty()
+                ? List.of()
+                : said("restore", "drops the nodes that are no longer defined; keep them powered off: " + String.join(", ", names));
     }
 
     private static String work(Rotation stage) {
@@ -69,7 +82,8 @@ final class Purpose {
                 "builds a new cluster of Kubernetes " + cluster.kubernetes() + ", with " + cluster.runtime(),
                 counted(cluster.masters().size(), "master") + ", "
                         + counted(cluster.workers().size(), "worker") + ", " + etcd,
-                "API endpoint " + cluster.endpoint().hostPort() + ", pod network "
+                "API endpoint " + cluster.endpoint().hostPort()
+                        + (cluster.endpoint() instanceof NodeProxy ? " (node proxy)" : "") + ", pod network "
                         + cluster.network().podSubnet() + " ("
                         + network(cluster.network()) + ")"));
         var addons = cluster.addons().all().stream().map(Addon::name).toList();

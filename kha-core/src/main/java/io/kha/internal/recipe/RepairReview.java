@@ -47,7 +47,7 @@ record RepairReview(Draft plan, Fleet fleet) {
             return Optional.of(Problem.error(
                     WHERE,
                     "etcd has too few reachable members for a quorum while these hosts are out for repair: " + out,
-                    "bring back the members that do not answer, or remove a host that works from "
+                    "bring back the members that do not answer, or remove a working host from "
                             + Remedy.OUT_FOR_REPAIR.in(fleet)));
         }
         var down = fleet.answering(members).stream()
@@ -100,7 +100,7 @@ record RepairReview(Draft plan, Fleet fleet) {
             problems.add(Problem.warning(
                     drained.get(0).name(),
                     "the commands of maintenance.beforeDrain do not run, because kha does not connect to this host",
-                    "run them there yourself before the apply"));
+                    "run the commands on the host yourself before the apply"));
         }
         beginning.get().stream()
                 .filter(host -> !drained.contains(host))

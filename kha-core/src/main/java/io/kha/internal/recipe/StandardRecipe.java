@@ -443,7 +443,7 @@ public final class StandardRecipe {
         var deleted = turn.on(Where.whileLeaving(theApi), new NodesDeleted(StepId.LEAVING_NODES, Cluster::leaving));
         turn.on(Where.whileLeaving(NODES), new RoutesRemoved());
         turn.on(Where.whileLeaving(MEMBERS), new LeavingMembersRemoved());
-        var reset = turn.on(LEAVING, new HostReset(StepId.LEAVING_RESET, "nothing of the cluster is on the host"));
+        var reset = turn.on(LEAVING, new HostReset(StepId.LEAVING_RESET, "the host is wiped"));
         turn.on(Where.whileLeaving(HOSTS), new Distrusted());
         return new Left(api == null ? drained : deleted, reset);
     }

@@ -44,7 +44,7 @@ final class UnfinishedPart implements StatusPart {
     private record Marked(String kind, String what, List<Unfinished> markers) {}
 
     private static final Marked UPGRADE =
-            new Marked("upgrade", "is not in place everywhere", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
+            new Marked("upgrade", "is not rolled out to all nodes yet", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
     private static final Marked RENEWAL = new Marked(
             "renewal",
             "components may still use their earlier certificates",
@@ -54,7 +54,7 @@ final class UnfinishedPart implements StatusPart {
             UPGRADE,
             new Marked(
                     "drain",
-                    "the node has not come back from its drain, and may be cordoned",
+                    "the node was drained, and may still be cordoned",
                     Drains.ALL.stream().flatMap(DrainingStep::markers).toList()),
             new Marked(
                     "settings",

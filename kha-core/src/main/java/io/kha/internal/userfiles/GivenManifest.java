@@ -72,7 +72,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
             connection.setUseCaches(false); // or the jar stays open
             try (var in = connection.getInputStream()) {
                 var bytes = in.readNBytes(LIMIT + 1);
-                var read = of("", bytes, bytes.length > LIMIT ? uri + " has more than " + (LIMIT >> 20) + " MiB" : "");
+                var read = of("", bytes, bytes.length > LIMIT ? uri + " is larger than " + (LIMIT >> 20) + " MiB" : "");
                 return read.trouble.isEmpty() ? of(read.text) : read;
             }
         } catch (IOException | IllegalArgumentException e) {
@@ -194,7 +194,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
             try (var in = connection.getInputStream()) {
                 var bytes = in.readNBytes(LIMIT + 1);
                 return bytes.length > LIMIT
-                        ? new GivenManifest(source, "", shown + " has more than " + (LIMIT >> 20) + " MiB")
+                        ? new GivenManifest(source, "", shown + " is larger than " + (LIMIT >> 20) + " MiB")
                         : of(source, bytes, "");
             }
         } catch (IOException | IllegalArgumentException e) {

@@ -32,7 +32,7 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
     private final boolean restoring;
 
     ChartInstalled(Chart chart, boolean restoring) {
-        super(StepId.CHART, chart.name(), "the chart " + chart.name(), Rendering.reads(chart));
+        super(StepId.CHART, chart.name(), "the chart " + chart.name() + " is installed", Rendering.reads(chart));
         this.chart = chart;
         this.restoring = restoring;
     }

@@ -25,7 +25,7 @@ final class ChartRendered extends FixedReadsStep implements MaintenanceStep {
         super(
                 StepId.CHART_RENDERED,
                 chart.name(),
-                "the objects of the chart " + chart.name() + " are known",
+                "the chart " + chart.name() + " is rendered",
                 Rendering.reads(chart));
         this.chart = chart;
     }

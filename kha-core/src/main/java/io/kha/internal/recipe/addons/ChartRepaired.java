@@ -38,7 +38,7 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
         super(
                 StepId.CHART_REPAIRED,
                 chart.name(),
-                "no object of the chart " + chart.name() + " is missing",
+                "the chart " + chart.name() + " has all its objects",
                 Rendering.reads(chart));
         this.chart = chart;
     }

@@ -22,7 +22,7 @@ final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
 
     /** @param inRestore whether the releases are a backup's. No plan knows them, and none is uninstalled, so a rendering may fail */
     ChartsRendered(boolean inRestore) {
-        super(StepId.CHARTS_RENDERED, "the objects of changed charts are known", List.of(Read.file(Helm.PROGRAM)));
+        super(StepId.CHARTS_RENDERED, "the changed charts are rendered", List.of(Read.file(Helm.PROGRAM)));
         this.inRestore = inRestore;
     }
 

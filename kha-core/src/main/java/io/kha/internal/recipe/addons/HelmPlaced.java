@@ -27,7 +27,7 @@ import java.util.Objects;
 /** {@code charts/helm}: a master has the definition's Helm, and no Helm of an earlier apply runs there. */
 final class HelmPlaced extends NamedStep implements MaintenanceStep {
     HelmPlaced() {
-        super(StepId.CHARTS_HELM, "Helm");
+        super(StepId.CHARTS_HELM, "Helm is installed");
     }
 
     @Override

@@ -17,7 +17,7 @@ import io.kha.transport.Read;
 /** {@code charts/helm-removed}: the masters of a definition without Helm have none. Until then, it shows that there may be releases. */
 final class HelmRemoved extends FixedReadsStep implements MaintenanceStep {
     HelmRemoved() {
-        super(StepId.CHARTS_HELM_REMOVED, "no Helm", Lists.with(Roles.reads(), Read.file(Helm.PROGRAM)));
+        super(StepId.CHARTS_HELM_REMOVED, "Helm is removed", Lists.with(Roles.reads(), Read.file(Helm.PROGRAM)));
     }
 
     @Override

@@ -106,7 +106,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
 
     @Override
     public String title() {
-        return "a master keeps a snapshot from before the " + occasion.kind();
+        return "an etcd snapshot is saved before the " + occasion.kind();
     }
 
     @Override

@@ -28,7 +28,7 @@ public final class TimerTried extends FixedReadsStep implements MaintenanceStep,
     public TimerTried(boolean deletes) {
         super(
                 StepId.TIMER_TRIED,
-                "the snapshot timer has taken a snapshot with the current settings",
+                "the snapshot timer has taken a test snapshot",
                 List.of(TimerFiles.FOLDERS, TimerFiles.UNTRIED));
         this.deletes = deletes;
     }

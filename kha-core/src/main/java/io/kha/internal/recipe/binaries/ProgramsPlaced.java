@@ -139,6 +139,6 @@ public final class ProgramsPlaced extends NamedStep {
                         Objects.requireNonNull(files.programs().get(name))));
             }
         });
-        return Decision.of("binaries are missing or have another version", ops);
+        return Decision.of("binaries are missing or not at the defined version", ops);
     }
 }

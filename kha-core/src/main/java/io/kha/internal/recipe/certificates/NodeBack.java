@@ -36,7 +36,7 @@ public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
     }
 
     public NodeBack(Unrepaired unrepaired) {
-        super(StepId.KUBELET_REPORTS, "the node works again", Lists.with(Roles.reads(), AWAITED.read()));
+        super(StepId.KUBELET_REPORTS, "the node is back in service", Lists.with(Roles.reads(), AWAITED.read()));
         this.unrepaired = unrepaired;
     }
 

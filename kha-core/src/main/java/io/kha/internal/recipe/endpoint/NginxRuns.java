@@ -52,7 +52,7 @@ public final class NginxRuns extends NamedStep {
 
     /** The step for the nodes of a cluster with a proxy on every node. */
     public static NginxRuns asProxy() {
-        return new NginxRuns(StepId.ENDPOINT_PROXY, "the node's proxy for the API runs");
+        return new NginxRuns(StepId.ENDPOINT_PROXY, "the node proxy for the API runs");
     }
 
     private static Service service(String config) {

@@ -29,13 +29,13 @@ public final class ReadyApiserversListed extends NamedStep {
     /** The step for the masters of a cluster with a VIP. */
     public static ReadyApiserversListed behindVip() {
         return new ReadyApiserversListed(
-                StepId.ENDPOINT_APISERVERS, "the load balancer knows which apiservers are ready");
+                StepId.ENDPOINT_APISERVERS, "the load balancer tracks which apiservers are ready");
     }
 
     /** The step for the nodes of a cluster with a proxy on every node. */
     public static ReadyApiserversListed forProxy() {
         return new ReadyApiserversListed(
-                StepId.ENDPOINT_PROXY_APISERVERS, "the node's API proxy knows which masters are ready");
+                StepId.ENDPOINT_PROXY_APISERVERS, "the node proxy tracks which apiservers are ready");
     }
 
     private static Service service(Cluster cluster, List<Host> masters, Balancer balancer) {

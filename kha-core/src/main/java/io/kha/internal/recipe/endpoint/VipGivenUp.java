@@ -22,7 +22,7 @@ public final class VipGivenUp extends FixedReadsStep implements MaintenanceStep 
     public VipGivenUp() {
         super(
                 StepId.LEAVING_VIP,
-                "the leaving host cannot get the VIP",
+                "the leaving host has given up the VIP",
                 Lists.with(KeepalivedRuns.states(), Read.text(Notes.CLUSTER)));
     }
 

@@ -32,7 +32,7 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
     private static final Read.Run JOIN = new Read.Run(Names.JOIN_RUN);
 
     public DeadMembersRemoved() {
-        super(StepId.STACKED_DEAD_MEMBERS, "etcd has no dead members");
+        super(StepId.STACKED_DEAD_MEMBERS, "dead members are removed from etcd");
     }
 
     @Override

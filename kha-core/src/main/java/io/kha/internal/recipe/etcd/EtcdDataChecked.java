@@ -25,7 +25,7 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
 
     /** @param restoring whether the data is about to be replaced, so that it may be missing */
     public EtcdDataChecked(boolean restoring) {
-        super(StepId.ETCD_DATA, "the member has the cluster's data");
+        super(StepId.ETCD_DATA, "the etcd member has the cluster's data");
         this.restoring = restoring;
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
  */
 public final class EtcdDefragmented extends NamedStep implements MaintenanceStep {
     public EtcdDefragmented() {
-        super(StepId.ETCD_DEFRAGMENTED, "the member's database has room within its quota");
+        super(StepId.ETCD_DEFRAGMENTED, "the etcd database has room within its quota");
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class EtcdGuarded extends NamedStep implements MaintenanceStep {
     private static final Unfinished UNFINISHED = new Unfinished("etcd-guard");
 
     public EtcdGuarded() {
-        super(StepId.ETCD_GUARDED, "the member does not start without its data");
+        super(StepId.ETCD_GUARDED, "etcd's startup check for lost data is installed");
     }
 
     /** The unit that starts the member. */

@@ -39,7 +39,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
     private static final Unfinished SNAPSHOT = new Unfinished("raft-snapshot");
 
     public EtcdJoined() {
-        super(StepId.ETCD_JOINED, "the host is an etcd member");
+        super(StepId.ETCD_JOINED, "the host has joined etcd");
     }
 
     @Override

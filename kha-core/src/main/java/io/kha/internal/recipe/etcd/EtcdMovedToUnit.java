@@ -27,7 +27,7 @@ import java.util.Set;
 /** Turns members that are Docker containers into units with the same data, one at a time. */
 public final class EtcdMovedToUnit extends NamedStep implements MaintenanceStep, Disruptive {
     public EtcdMovedToUnit() {
-        super(StepId.ETCD_UNIT, "the member is a systemd unit");
+        super(StepId.ETCD_UNIT, "etcd runs as a systemd service");
     }
 
     @Override

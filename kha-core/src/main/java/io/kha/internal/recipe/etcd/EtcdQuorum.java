@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Refuses a plan that would wait in vain for a quorum, because half of etcd's members or more are lost. It comes before the steps that start members. */
 public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Reviewer {
     public EtcdQuorum() {
-        super(StepId.ETCD_QUORUM, "enough members are left for a quorum");
+        super(StepId.ETCD_QUORUM, "enough etcd members are left for a quorum");
     }
 
     @Override

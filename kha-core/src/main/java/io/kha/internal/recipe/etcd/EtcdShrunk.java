@@ -40,7 +40,7 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
     private static final long LEAST_GAIN = 100L << 20;
 
     public EtcdShrunk() {
-        super(StepId.ETCD_SHRUNK, "no member's database is mostly unused space");
+        super(StepId.ETCD_SHRUNK, "unused space in the etcd database is reclaimed");
     }
 
     private static boolean gains(EtcdStatus status) {

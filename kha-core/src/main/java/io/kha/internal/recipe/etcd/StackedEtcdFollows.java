@@ -25,7 +25,7 @@ import org.semver4j.Semver;
 /** Refuses an upgrade of Kubernetes whose etcd would not start with a stacked member's data. kubeadm would notice after the member is down. */
 public final class StackedEtcdFollows extends NamedStep implements MaintenanceStep, Reviewer {
     public StackedEtcdFollows() {
-        super(StepId.STACKED_NEXT_ETCD, "the etcd version that kubeadm installs next can use the member's data");
+        super(StepId.STACKED_NEXT_ETCD, "the next etcd version is compatible with the data");
     }
 
     @Override

@@ -16,7 +16,7 @@ public final class NextEtcdSent extends NamedStep {
     static final String PATH = EtcdProgram.path("etcd", true) + ".new";
 
     public NextEtcdSent() {
-        super(StepId.ETCD_NEXT_PROGRAM, "the new etcd binary is on the host, to be checked before it runs with the data");
+        super(StepId.ETCD_NEXT_PROGRAM, "the new etcd binary is uploaded for checking");
     }
 
     @Override

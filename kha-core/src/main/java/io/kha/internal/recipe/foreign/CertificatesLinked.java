@@ -26,7 +26,7 @@ public final class CertificatesLinked extends FixedReadsStep implements Maintena
     public CertificatesLinked() {
         super(
                 StepId.PKI_LINKED,
-                "the default certificate directory links to the cluster's certificatesDir",
+                "the default certificate directory links to certificatesDir",
                 List.of(USUAL, Roles.KUBELET));
     }
 

@@ -20,7 +20,7 @@ public final class ModesReleased extends FixedReadsStep implements MaintenanceSt
     public ModesReleased() {
         super(
                 StepId.HARDENING_MODES_RELEASED,
-                "the kubelet's unit no longer changes file permissions when it starts",
+                "file hardening is removed from the kubelet's unit",
                 List.of(Read.file(HardenedFiles.DROP_IN)));
     }
 

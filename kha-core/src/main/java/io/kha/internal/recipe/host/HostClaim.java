@@ -30,7 +30,7 @@ public final class HostClaim extends NamedStep {
 
     /** @param restoring whether a backup tells which cluster is meant, where the masters do not */
     public HostClaim(boolean restoring) {
-        super(StepId.HOST_CLAIM, "the host belongs to this cluster");
+        super(StepId.HOST_CLAIM, "the host is marked as part of this cluster");
         this.restoring = restoring;
     }
 

@@ -56,7 +56,7 @@ public final class HostNames extends NamedStep {
     private static final int BESIDE = 2;
 
     public HostNames() {
-        super(StepId.HOST_HOSTS, "the hosts know each other by name");
+        super(StepId.HOST_HOSTS, "/etc/hosts lists the cluster's hosts");
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class RepositoriesPlaced extends NamedStep {
             Pattern.compile("(?im)(?:\\bsigned-by\\s*[=:][ \\t]*|^gpgkey\\s*=\\s*file://)(/[\\w./+-]+)");
 
     public RepositoriesPlaced() {
-        super(StepId.HOST_REPOSITORIES, "the definition's package repositories are known");
+        super(StepId.HOST_REPOSITORIES, "the definition's package repositories are configured");
     }
 
     private static boolean isRpm(String name) {

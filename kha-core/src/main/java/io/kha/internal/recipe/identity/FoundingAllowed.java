@@ -15,7 +15,7 @@ import io.kha.step.Seen;
 /** Refuses to found a cluster while hosts of the definition are nodes of an earlier one, whose backups would no longer fit. */
 public final class FoundingAllowed extends FixedReadsStep {
     public FoundingAllowed() {
-        super(StepId.CLUSTER_FOUNDING, "no new cluster takes the place of an earlier one", Ownership.READS);
+        super(StepId.CLUSTER_FOUNDING, "the hosts are checked for an earlier cluster", Ownership.READS);
     }
 
     /** Whether the keys were put back on a master. Then existing-etcd/data refuses unless etcd has their cluster. */

@@ -17,7 +17,7 @@ public final class HostIdentity extends FixedReadsStep implements MaintenanceSte
 
     /** @param origin the cluster of the backup that is being restored, if any */
     public HostIdentity(ClusterIdentity origin) {
-        super(StepId.HOST_IDENTITY, "the host has the cluster's identity", Ownership.READS);
+        super(StepId.HOST_IDENTITY, "the cluster's identity is recorded on the host", Ownership.READS);
         this.origin = origin;
     }
 

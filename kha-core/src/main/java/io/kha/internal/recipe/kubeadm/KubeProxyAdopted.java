@@ -28,7 +28,7 @@ public final class KubeProxyAdopted extends FixedReadsStep implements Maintenanc
 
     public KubeProxyAdopted() {
         // Also reads what NodeAdopted needs, which as a host's step cannot announce reads of the API.
-        super(StepId.ADOPT_KUBE_PROXY, "kube-proxy's pods stay as they are", FoundCluster.READS);
+        super(StepId.ADOPT_KUBE_PROXY, "kube-proxy is adopted without a restart", FoundCluster.READS);
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class KubeadmInit extends NamedStep {
     private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server: \"?https://([^\\s\"]+)");
 
     public KubeadmInit() {
-        super(StepId.KUBEADM_INIT, "a control plane exists");
+        super(StepId.KUBEADM_INIT, "the first control plane node is initialized");
     }
 
     @Override

@@ -50,12 +50,12 @@ public final class KubeadmJoin extends NamedStep {
     /** The step that joins a master. */
     public static KubeadmJoin master() {
         return new KubeadmJoin(
-                StepId.KUBEADM_JOIN_CONTROL_PLANE, "the host has a control plane", true, KubeadmRun.JOIN);
+                StepId.KUBEADM_JOIN_CONTROL_PLANE, "the host has joined the control plane", true, KubeadmRun.JOIN);
     }
 
     /** The step that joins a worker. */
     public static KubeadmJoin worker() {
-        return new KubeadmJoin(StepId.KUBEADM_JOIN, "the host is a node", false, new KubeadmRun("join", Notes.WORKER));
+        return new KubeadmJoin(StepId.KUBEADM_JOIN, "the host has joined the cluster as a worker", false, new KubeadmRun("join", Notes.WORKER));
     }
 
     @Override

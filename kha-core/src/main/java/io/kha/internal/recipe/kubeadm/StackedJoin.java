@@ -20,7 +20,7 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
     private final KubeadmJoin join = KubeadmJoin.master();
 
     public StackedJoin() {
-        super(StepId.KUBEADM_JOIN_STACKED, "the host has a control plane and an etcd member");
+        super(StepId.KUBEADM_JOIN_STACKED, "the host has joined the control plane and etcd");
     }
 
     @Override

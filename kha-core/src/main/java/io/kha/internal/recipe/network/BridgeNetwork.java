@@ -51,7 +51,7 @@ public final class BridgeNetwork extends NamedStep {
     }
 
     public BridgeNetwork() {
-        super(StepId.NETWORK_BRIDGE, "pods have a network");
+        super(StepId.NETWORK_BRIDGE, "the bridge pod network is configured");
     }
 
     static boolean wanted(Cluster cluster) {

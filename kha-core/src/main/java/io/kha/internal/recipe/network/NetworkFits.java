@@ -33,7 +33,7 @@ public final class NetworkFits extends NamedStep implements Reviewer {
     private static final Read.Sysctl HOST_NAME = new Read.Sysctl("kernel.hostname");
 
     public NetworkFits() {
-        super(StepId.NETWORK_FIT, "the cluster's network fits the host");
+        super(StepId.NETWORK_FIT, "the host is compatible with the cluster's network");
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class NodesAgent {
             while IFS='|' read -r name kind ready container paths; do
               [[ $kind = 'DaemonSet true' && $paths = *' /etc/cni'* && ! $name =~ ADDITIONS ]] || continue
               [[ $ready = True && $container ]] && grep -qs "${container##*/}" /proc/[0-9]*/cgroup && continue
-              echo "the pod $name is not ready, so the node stays cordoned: see \\`kubectl describe pod\\`. If only a changed definition mends the pod, $3" >&2
+              echo "the pod $name is not ready, so the node stays cordoned: see \\`kubectl describe pod\\`. If only a changed definition fixes the pod, $3" >&2
               exit 1
             done <<<"$pods"
             """.replace("ADDITIONS", NetworkAgents.ADDITIONS);
@@ -34,7 +34,7 @@ public final class NodesAgent {
                         || !cluster.network().addons().stream().allMatch(Addon::waits)
                 ? List.of()
                 : List.of(new Op.Await(
-                        "the network's agent on " + node.name() + " is ready",
+                        "the CNI plugin's pod on " + node.name() + " is ready",
                         List.of(
                                 "bash",
                                 "-c",

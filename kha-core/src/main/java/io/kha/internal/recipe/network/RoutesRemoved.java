@@ -16,7 +16,7 @@ public final class RoutesRemoved extends NamedStep implements MaintenanceStep {
     private final BridgeNetwork network = new BridgeNetwork();
 
     public RoutesRemoved() {
-        super(StepId.LEAVING_ROUTES, "no route leads to hosts that have left");
+        super(StepId.LEAVING_ROUTES, "routes to removed hosts are deleted");
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class KubeletRuns extends FixedReadsStep {
     public KubeletRuns() {
         super(
                 StepId.KUBELET_RUNS,
-                "the kubelet of a node runs",
+                "the kubelet runs",
                 Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET)));
     }
 

@@ -142,7 +142,7 @@ public final class KubernetesFiles extends NamedStep {
             ops.add(new Op.Unit("kubelet.service", Op.Unit.Action.RELOAD));
         }
         ops.addAll(NeededOps.enabled(seen, "kubelet.service"));
-        return Decision.of("binaries are missing or have another version", ops);
+        return Decision.of("binaries are missing or not at the defined version", ops);
     }
 
     /** Refuses a folder or an archive without a program that the cluster needs. */

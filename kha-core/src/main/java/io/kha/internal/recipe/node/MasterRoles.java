@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 public final class MasterRoles extends FixedReadsStep implements MaintenanceStep {
     public MasterRoles() {
-        super(StepId.NODES_ROLES, "the masters' nodes have their role", List.of(ApiLists.NODES));
+        super(StepId.NODES_ROLES, "the masters have their role label", List.of(ApiLists.NODES));
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
     public NodeFilesWhole() {
         super(
                 StepId.NODE_FILES,
-                "no file of kubeadm or the kubelet is half written",
+                "the files of kubeadm and the kubelet are complete",
                 Lists.with(Roles.reads(), FILES, INIT, JOIN, UPGRADE));
     }
 

@@ -27,7 +27,7 @@ public final class NodeRegistered extends FixedReadsStep implements MaintenanceS
     public NodeRegistered() {
         super(
                 StepId.KUBELET_REGISTERED,
-                "the API has the host's node",
+                "the node is registered",
                 Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET)));
     }
 

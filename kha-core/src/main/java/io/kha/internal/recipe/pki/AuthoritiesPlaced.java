@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 public final class AuthoritiesPlaced extends NamedStep {
     public AuthoritiesPlaced() {
-        super(StepId.PKI_AUTHORITIES, "every master has the CAs");
+        super(StepId.PKI_AUTHORITIES, "the CAs are installed");
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep {
     public ServiceAccountKeysPlaced() {
         super(
                 StepId.PKI_SERVICE_ACCOUNTS,
-                "every master has the service-account keys",
+                "the service account keys are installed",
                 List.of(Read.file(KEY), Read.file(PUBLIC), RotationNote.READ));
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 /** Deletes the nodes of masters that are being replaced before an upgrade, because kubeadm upgrades nothing while a master is not Ready. */
 public final class DeadMastersDeleted extends FixedReadsStep implements MaintenanceStep {
     public DeadMastersDeleted() {
-        super(StepId.UPGRADE_DEAD_NODES, "the API has no nodes of dead masters", List.of());
+        super(StepId.UPGRADE_DEAD_NODES, "the Node objects of dead masters are deleted", List.of());
     }
 
     @Override

@@ -23,7 +23,7 @@ public final class Distrusted extends FixedReadsStep implements MaintenanceStep 
     public Distrusted() {
         super(
                 StepId.LEAVING_FIREWALL,
-                "the firewall does not trust hosts that have left",
+                "firewall rules for removed hosts are deleted",
                 List.of(new Read.Unit(Firewall.FIREWALLD), Firewall.ZONES));
     }
 

@@ -40,7 +40,7 @@ import java.util.function.Function;
 public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Disruptive {
     @Override
     public String title() {
-        return "the node is drained, and its kubelet is off";
+        return "the node is drained, and its kubelet is stopped";
     }
 
     @Override

@@ -27,7 +27,7 @@ public record NodesDeleted(StepId stepId, Function<Cluster, List<Host>> hosts)
         implements StepWithId, MaintenanceStep, Destructive, Reviewer {
     @Override
     public String title() {
-        return "the API has no nodes of these hosts";
+        return "the Node objects of removed hosts are deleted";
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class ResetRecipe {
                         .rolling(StepId.RESET_PACED.id()),
                 onApi(NodeStopped.gate(StepId.RESET_PACED, cluster -> hosts)),
                 onApi(new NodesDeleted(StepId.RESET_NODES, cluster -> hosts)).after(StepId.RESET_DRAINED.id()),
-                on(cluster -> hosts, new HostReset(StepId.RESET_HOST, "nothing of the cluster is on the host"))
+                on(cluster -> hosts, new HostReset(StepId.RESET_HOST, "the host is wiped"))
                         .after(StepId.RESET_NODES.id())));
     }
 

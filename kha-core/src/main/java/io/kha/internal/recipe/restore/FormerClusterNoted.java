@@ -21,7 +21,7 @@ final class FormerClusterNoted extends NamedStep {
     private final Restore restore;
 
     FormerClusterNoted(Restore restore) {
-        super(StepId.RESTORE_NOTED, "the etcd member has a record of the cluster for undoing the restore");
+        super(StepId.RESTORE_NOTED, "the current state is recorded for undoing the restore");
         this.restore = restore;
     }
 

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.backup.SavedHistory;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
@@ -47,6 +48,15 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     /** The history that the backup has. */
     public Optional<History> history() {
         return backup.map(it -> SavedHistory.in(it.contents()));
+    }
+
+    /** The names of the backup's nodes that the definition no longer lists. */
+    public List<String> droppedNodes(Cluster cluster) {
+        var defined = Where.withLeaving(cluster).stream().map(Host::name).toList();
+        return backup.stream()
+                .flatMap(it -> it.contents().definedNodes().stream())
+                .filter(name -> !defined.contains(name))
+                .toList();
     }
 
     /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */

@@ -70,12 +70,12 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
         return switch (stage) {
             case BEGUN, PREPARED ->
                 restores
-                        ? "the backup's data is unpacked next to the etcd member's current data"
+                        ? "the backup is unpacked next to etcd's current data"
                         : "the data from before the restore can be used";
-            case STOPPED -> "etcd, the control plane and the kubelet are stopped";
+            case STOPPED -> "the cluster's components are stopped for the restore";
             case SWAPPED ->
-                restores ? "the member has the backup's data" : "the member has the data from before the restore";
-            case COMMITTED -> "all etcd members have their data, so an ordinary apply can finish the restore";
+                restores ? "the etcd member has the backup's data" : "the etcd member has the data from before the restore";
+            case COMMITTED -> "the data is in place on all etcd members";
             case SERVING ->
                 restores ? "the apiserver serves the backup's objects" : "the apiserver serves the former objects";
             case RESTARTED -> "system pods are restarted to renew their API watches";

@@ -27,7 +27,7 @@ final class RestoredNodesDeleted extends FixedReadsStep {
     private final Restore restore;
 
     RestoredNodesDeleted(Restore restore) {
-        super(StepId.RESTORE_NODES, "the API has no nodes of lost hosts", List.of(ApiLists.NODES));
+        super(StepId.RESTORE_NODES, "the Node objects of lost hosts are deleted", List.of(ApiLists.NODES));
         this.restore = restore;
     }
 
@@ -71,7 +71,7 @@ final class RestoredNodesDeleted extends FixedReadsStep {
         var uncordoned = FormerCluster.nodes(fleet).stream()
                 .filter(host -> restore.kind() == Restore.Kind.RESTORE && cordoned.test(host.name()))
                 .map(host -> ApiLists.merge(
-                        "take kha's cordon away from " + host,
+                        "uncordon " + host,
                         ApiLists.node(host).path(),
                         UNCORDON,
                         ApiLists.NODES));

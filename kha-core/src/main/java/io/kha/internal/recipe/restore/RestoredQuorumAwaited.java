@@ -15,7 +15,7 @@ import java.util.List;
 /** Waits for the members that a restore had stopped before a new one joins them. {@code EtcdJoined} would take them for lost. */
 final class RestoredQuorumAwaited extends NamedStep implements MaintenanceStep {
     RestoredQuorumAwaited() {
-        super(StepId.RESTORE_QUORUM, "the members that have data have a quorum");
+        super(StepId.RESTORE_QUORUM, "the restored etcd members have a quorum");
     }
 
     @Override

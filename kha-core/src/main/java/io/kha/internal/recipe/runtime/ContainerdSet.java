@@ -47,7 +47,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
             Set.of("root", "default_runtime_name", "runtime_type", "BinaryName");
 
     public ContainerdSet() {
-        super(StepId.RUNTIME_SETTINGS, "containerd's configuration has kha's and the definition's settings");
+        super(StepId.RUNTIME_SETTINGS, "containerd is configured");
     }
 
     public static List<Host> hosts(Cluster cluster) {

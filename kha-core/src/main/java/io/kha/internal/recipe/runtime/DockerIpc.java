@@ -35,7 +35,7 @@ public final class DockerIpc extends FixedReadsStep {
     public DockerIpc() {
         super(
                 StepId.RUNTIME_IPC,
-                "containers of a pod share their IPC",
+                "Docker lets a pod's containers share an IPC namespace",
                 List.of(Read.text(DockerSettings.PATH), Read.file(Notes.DOCKER_IPC), new Read.Unit(UNIT)));
     }
 

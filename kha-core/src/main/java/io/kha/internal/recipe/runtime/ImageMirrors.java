@@ -31,7 +31,7 @@ public final class ImageMirrors extends NamedStep {
     private static final String CONFIGURATION = ContainerdConfig.PATH;
 
     public ImageMirrors() {
-        super(StepId.IMAGES_MIRRORS, "the container runtime knows the mirrors of registries");
+        super(StepId.IMAGES_MIRRORS, "registry mirrors are configured");
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class MirrorsUsed extends NamedStep {
             Read.command("docker", "info", "--format", "{{.ServerVersion}} {{json .RegistryConfig.Mirrors}}");
 
     public MirrorsUsed() {
-        super(StepId.IMAGES_MIRRORS_USED, "the container runtime uses the mirrors of registries");
+        super(StepId.IMAGES_MIRRORS_USED, "the container runtime uses the registry mirrors");
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class DroppedFilesRemoved extends FixedReadsStep implements Mainten
     public DroppedFilesRemoved() {
         super(
                 StepId.SETTINGS_DROPPED_FILES,
-                "the host has no files of earlier definitions",
+                "files that are no longer defined are removed",
                 List.of(DefinedFiles.NOTE, OriginalFiles.LIST));
     }
 

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 /** Points a node's kubeconfigs at another endpoint, while the former endpoint still answers. */
 public final class EndpointMoved extends SettingsStep implements BatchedStep, Disruptive {
     public EndpointMoved() {
-        super(StepId.SETTINGS_ENDPOINT, "the node uses the endpoint", SettingGroup.ENDPOINT);
+        super(StepId.SETTINGS_ENDPOINT, "the node uses the API endpoint", SettingGroup.ENDPOINT);
     }
 
     @Override

@@ -39,7 +39,7 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
     private static final Unfinished UNFINISHED = new Unfinished("etcd-servers");
 
     public EtcdServersListed() {
-        super(StepId.KUBEADM_ETCD_SERVERS, "the apiserver knows etcd's members");
+        super(StepId.KUBEADM_ETCD_SERVERS, "the apiserver's list of etcd members is up to date");
     }
 
     @Override

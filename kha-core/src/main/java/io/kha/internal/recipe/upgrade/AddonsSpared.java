@@ -37,7 +37,7 @@ public final class AddonsSpared extends FixedReadsStep implements MaintenanceSte
 
     public AddonsSpared() {
         // No reads: most plans upgrade nothing.
-        super(StepId.UPGRADE_ADDONS_SPARED, "the upgrade installs no add-on that was removed", List.of());
+        super(StepId.UPGRADE_ADDONS_SPARED, "removed add-ons are excluded from the upgrade", List.of());
     }
 
     /** Whether kubeadm writes the add-ons in an upgrade of this cluster. */

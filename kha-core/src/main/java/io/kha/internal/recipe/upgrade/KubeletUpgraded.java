@@ -18,7 +18,7 @@ public final class KubeletUpgraded extends DrainingStep {
 
     @Override
     Optional<String> reason(Seen seen, Fleet fleet) {
-        return Optional.of("the kubelet has another version")
+        return Optional.of("the kubelet is not at the defined version")
                 .filter(any -> Components.of(fleet.cluster()).hasOtherKubelet(seen, fleet));
     }
 

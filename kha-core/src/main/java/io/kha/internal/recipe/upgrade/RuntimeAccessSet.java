@@ -29,7 +29,7 @@ public record RuntimeAccessSet(boolean inUse) implements MaintenanceStep {
 
     @Override
     public String title() {
-        return "images are pulled with the definition's proxy and registry credentials";
+        return "the proxy and credentials for image pulls are configured";
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class DrainsEnded extends FixedReadsStep implements MaintenanceStep
 
     /** @param due the nodes that are still to be drained and come back */
     public DrainsEnded(Function<Fleet, List<Host>> due) {
-        super(StepId.DRAINS_ENDED, "all evicted workloads are as ready as before", List.of(ApiLists.NODES));
+        super(StepId.DRAINS_ENDED, "the evicted workloads have recovered", List.of(ApiLists.NODES));
         this.due = due;
     }
 
@@ -54,7 +54,7 @@ public final class DrainsEnded extends FixedReadsStep implements MaintenanceStep
         return nodes.distinct()
                 .sorted()
                 .map(node -> ApiLists.merge(
-                        "remove kha's note from " + node,
+                        "remove kha's readiness annotation from " + node,
                         ApiLists.NODES.path() + "/" + node,
                         DrainsPaced.patch(""),
                         ApiLists.NODES))

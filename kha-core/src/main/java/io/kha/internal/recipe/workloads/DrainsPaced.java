@@ -40,6 +40,9 @@ import java.util.stream.Stream;
  * plan.
  */
 public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep {
+    /** The reason of the step if no workload is still recovering. */
+    public static final String UPCOMING = "nodes will be drained";
+
     public static final String CORDONED = "io.kha/cordoned";
     private static final Read.Api DAEMON_SETS = new Read.Api("/apis/apps/v1/daemonsets");
 
@@ -48,7 +51,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
 
     private DrainsPaced(StepId id, Function<Fleet, List<Host>> due, Function<Cluster, List<Host>> going) {
         // No reads: most plans drain nothing.
-        super(id, "after each drain, the evicted workloads are as ready as before", List.of());
+        super(id, "workload readiness is tracked for the drains", List.of());
         this.due = due;
         this.going = going;
     }
@@ -99,7 +102,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
                 ops.add(noting(host, patch));
             }
         }
-        return Decision.of(missing.reason("nodes are to be drained"), ops);
+        return Decision.of(missing.reason(UPCOMING), ops);
     }
 
     /** The same plan may bring the API back. */
@@ -107,7 +110,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var later = new Content.Later("the workloads' numbers of ready pods");
         return Decision.of(
-                "nodes are to be drained",
+                UPCOMING,
                 due.apply(PlannedFleet.advisory(fleet)).stream()
                         .map(host -> noting(host, later))
                         .toList());
@@ -115,7 +118,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
 
     private static Op noting(Host host, Content patch) {
         return ApiLists.merge(
-                "note on " + host + " how ready its workloads are",
+                "annotate " + host + " with the readiness of its workloads",
                 ApiLists.node(host).path(),
                 patch,
                 ApiLists.NODES);

@@ -6,14 +6,14 @@ import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 
-/** The command of a gate. No shell is simulated: its words go to the program that the fleet was taught, and without one it passes. */
+/** The command of a gate. No shell is simulated: its words go to the program that the fleet was taught, and it passes if no program understands them. */
 final class GateCommand {
     private GateCommand() {}
 
     static CommandAnswer run(SimulatedHost host, String command) {
         try {
             return FleetParts.of(host).runProgram(host, List.of(command.strip().split("\\s+")), new byte[0]);
-        } catch (IllegalStateException | IndexOutOfBoundsException unknown) {
+        } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException unknown) {
             return Program.ok("");
         }
     }

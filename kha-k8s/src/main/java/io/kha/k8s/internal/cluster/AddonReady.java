@@ -27,7 +27,7 @@ final class AddonReady extends ApiStep {
     private final boolean everywhere;
 
     private AddonReady(StepId id, String name, Optional<String> workload, String pods, boolean everywhere) {
-        super(id, name + " Ready");
+        super(id, name + " is ready");
         this.name = name;
         this.workload = workload;
         this.pods = pods;

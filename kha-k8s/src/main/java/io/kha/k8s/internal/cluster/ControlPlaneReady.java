@@ -19,7 +19,7 @@ final class ControlPlaneReady extends AwaitReady {
     private static final List<String> PROGRAMS = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
     ControlPlaneReady() {
-        super(StepId.CONTROL_PLANE_READY, "control planes Ready", Pods.PATH);
+        super(StepId.CONTROL_PLANE_READY, "the control plane is ready", Pods.PATH);
     }
 
     @Override

@@ -21,7 +21,7 @@ final class DnsReplicas extends ApiStep {
     private static final int WANTED = 2;
 
     DnsReplicas() {
-        super(StepId.DNS_REPLICAS, "two DNS pods", new Read.Api(DnsSpread.DEPLOYMENT));
+        super(StepId.DNS_REPLICAS, "the cluster DNS has two replicas", new Read.Api(DnsSpread.DEPLOYMENT));
     }
 
     @Override

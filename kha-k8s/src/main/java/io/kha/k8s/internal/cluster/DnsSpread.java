@@ -44,7 +44,7 @@ final class DnsSpread extends ApiStep {
     DnsSpread() {
         super(
                 StepId.DNS_SPREAD,
-                "DNS pods on more than one node",
+                "the DNS pods are spread over several nodes",
                 new Read.Api(DEPLOYMENT),
                 new Read.Api(PODS),
                 new Read.Api(NodesReady.NODES));

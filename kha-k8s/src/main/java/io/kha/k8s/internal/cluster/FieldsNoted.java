@@ -38,7 +38,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
     private final AddonObjects.Cache cache;
 
     FieldsNoted(AddonObjects.Cache cache) {
-        super(StepId.ADDONS_FIELDS_NOTED, "the fields of manifests are recorded", Records.ALL);
+        super(StepId.ADDONS_FIELDS_NOTED, "kha has recorded which fields the add-ons set", Records.ALL);
         this.cache = cache;
     }
 

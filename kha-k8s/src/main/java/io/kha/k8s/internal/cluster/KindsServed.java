@@ -22,7 +22,7 @@ final class KindsServed extends ApiStep {
     private final AddonObjects.Cache cache;
 
     KindsServed(Manifests addon, AddonObjects.Cache cache) {
-        super(StepId.MANIFESTS_KINDS, addon.name(), "the API has the kinds of " + addon.name());
+        super(StepId.MANIFESTS_KINDS, addon.name(), "the API serves the kinds that the add-on " + addon.name() + " uses");
         this.addon = addon;
         this.cache = cache;
     }

@@ -22,7 +22,7 @@ final class KubeProxyAbsent extends ApiStep {
     private static final String DAEMON_SETS = "/apis/apps/v1/namespaces/kube-system/daemonsets";
 
     KubeProxyAbsent() {
-        super(StepId.KUBE_PROXY_ABSENT, "the cluster has no kube-proxy");
+        super(StepId.KUBE_PROXY_ABSENT, "kube-proxy is absent, as defined");
     }
 
     @Override

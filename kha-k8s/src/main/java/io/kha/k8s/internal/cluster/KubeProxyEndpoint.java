@@ -31,7 +31,7 @@ final class KubeProxyEndpoint extends ApiStep {
     KubeProxyEndpoint() {
         super(
                 StepId.KUBE_PROXY_ENDPOINT,
-                "kube-proxy at the endpoint",
+                "kube-proxy uses the API endpoint",
                 new Read.Api(CONFIG_MAP),
                 new Read.Api(DAEMON_SET));
     }

@@ -35,13 +35,15 @@ import java.util.stream.Stream;
  */
 final class Manifest extends ApiStep implements Destructive {
     private final StepId step;
+    private final String name;
     private final Function<Cluster, String> manifest;
 
     /** A manifest of several MB is asked for many times in a run. Weak, because a recipe outlives the call and a definition has secrets. */
     private final Map<Cluster, List<Desired>> read = Collections.synchronizedMap(new WeakHashMap<>());
 
-    Manifest(StepId id, String title, Function<Cluster, String> manifest) {
-        super(id, title);
+    Manifest(StepId id, String name, Function<Cluster, String> manifest) {
+        super(id, name + " is installed");
+        this.name = name;
         this.step = id;
         this.manifest = manifest;
     }
@@ -70,7 +72,7 @@ final class Manifest extends ApiStep implements Destructive {
 
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
-        var changes = new ManifestChanges(objects(seen, fleet), false, seen, fleet).decision(title());
+        var changes = new ManifestChanges(objects(seen, fleet), false, seen, fleet).decision(name);
         return changes instanceof Decision.Change change
                 ? Decision.change(
                         origin(fleet.cluster()) + change.reason() + overwritten(seen, fleet.cluster()), change.ops())
@@ -112,7 +114,7 @@ final class Manifest extends ApiStep implements Destructive {
         return ManifestChanges.warning(
                 plan,
                 id(),
-                title(),
+                name,
                 now -> new ManifestChanges(objects(now.seen(Fleet.API), now), false, now.seen(Fleet.API), now));
     }
 

@@ -32,7 +32,7 @@ final class ManifestsApplied extends ApiStep implements Destructive {
     private final AddonObjects.Cache cache;
 
     ManifestsApplied(Manifests addon, AddonObjects.Cache cache) {
-        super(StepId.MANIFESTS, addon.name(), "the objects of " + addon.name());
+        super(StepId.MANIFESTS, addon.name(), "the add-on " + addon.name() + " is applied");
         this.addon = addon;
         this.cache = cache;
     }

@@ -37,7 +37,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
         super(
                 StepId.MANIFESTS_OBJECTS,
                 addon.name(),
-                "the objects of " + addon.name() + " have no manual changes",
+                "the add-on " + addon.name() + " has no manual changes",
                 Records.ALL);
         this.addon = addon;
         this.cache = cache;

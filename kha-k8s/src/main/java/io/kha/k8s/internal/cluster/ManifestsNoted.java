@@ -30,7 +30,7 @@ final class ManifestsNoted extends ApiStep implements Reviewer {
 
     /** @param others the steps of the manifests that are no add-ons */
     ManifestsNoted(AddonObjects.Cache cache, List<Manifest> others) {
-        super(StepId.ADDONS_NOTED, "the objects of manifests are recorded");
+        super(StepId.ADDONS_NOTED, "kha has recorded which objects belong to add-ons");
         this.cache = cache;
         this.others = others;
     }

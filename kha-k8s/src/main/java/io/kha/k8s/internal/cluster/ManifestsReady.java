@@ -32,7 +32,7 @@ final class ManifestsReady extends ApiStep {
     private final AddonObjects.Cache cache;
 
     ManifestsReady(Manifests addon, AddonObjects.Cache cache) {
-        super(StepId.MANIFESTS_READY, addon.name(), addon.name() + " serves");
+        super(StepId.MANIFESTS_READY, addon.name(), "the add-on " + addon.name() + " is ready");
         this.addon = addon;
         this.cache = cache;
     }

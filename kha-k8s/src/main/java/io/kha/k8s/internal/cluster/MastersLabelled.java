@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /** {@code binaries/labels}: the nodes of masters have their role as a label, which a kubelet may not give itself. */
 final class MastersLabelled extends ApiStep {
     MastersLabelled() {
-        super(StepId.BINARIES_LABELS, "the masters' nodes have their role", new Read.Api(NodesReady.NODES));
+        super(StepId.BINARIES_LABELS, "the masters have their role label", new Read.Api(NodesReady.NODES));
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
     }
 
     private NodesReady(boolean anyVersion) {
-        super(StepId.NODES_READY, "nodes Ready", NODES);
+        super(StepId.NODES_READY, "the nodes are Ready", NODES);
         this.anyVersion = anyVersion;
     }
 

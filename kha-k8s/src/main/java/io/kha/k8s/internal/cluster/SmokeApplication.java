@@ -61,7 +61,7 @@ public final class SmokeApplication extends ApiStep {
     private final int nodePort;
 
     public SmokeApplication(String image, int port, int nodePort) {
-        super(StepId.SMOKE_APPLICATION, "a smoke application is reached from outside");
+        super(StepId.SMOKE_APPLICATION, "a test application is reachable from outside");
         this.image = image;
         this.port = port;
         this.nodePort = nodePort;
