@@ -1,7 +1,7 @@
 cluster: {programs: folder}
 inventory: {programs: [kubeadm, kubelet, kubectl, cni/bridge, etcd, etcdctl]}
 expect:
-  change: binaries are missing or have another version
+  change: binaries are missing or not at the defined version
   ops:
     - write /opt/cni/bin/bridge 0755
     - write /usr/bin/kubeadm 0755

@@ -9,5 +9,5 @@ but:
       /opt/cni/bin/flannel: {sha256: other, mode: "0755"}
       /opt/cni/bin/portmap: {sha256: other, mode: "0755"}
 expect:
-  change: binaries are missing or have another version
+  change: binaries are missing or not at the defined version
   ops: [write /opt/cni/bin/bridge 0755]

@@ -94,7 +94,7 @@ final class CrossingWitness implements Observer {
         served = site.serves();
         operation = words.get(0) + " on " + host;
         switch (words.get(0)) {
-            case "drain" -> require(said("drain", words.get(1)), words.get(1) + " was drained");
+            case "drain" -> require(said("drain", words.get(1)) || hasNoNode(words.get(1)), words.get(1) + " was drained");
             case "reset" -> require(said("wipe", host.name()), host + " was wiped");
             default -> {}
         }
@@ -137,6 +137,11 @@ final class CrossingWitness implements Observer {
     private Stream<Highlight> effects(String subject) {
         return plan.highlights().stream()
                 .filter(it -> it.kind().equals(Highlight.EFFECT) && it.subject().equals(subject));
+    }
+
+    /** The drain of such a host evicts nothing. */
+    private boolean hasNoNode(String host) {
+        return served && site.fleet.ask("GET", "/api/v1/nodes/" + host, "", "").status() == 404;
     }
 
     private boolean said(String subject, String host) {
