@@ -410,7 +410,7 @@ public final class Plan implements JsonDocument {
     /** Returns in one line the number of changes and what they destroy, or that the plan cannot be applied. */
     @Override
     public String toString() {
-        var errors = Problem.merged(errors()).size();
+        var errors = ProblemsText.errorCount(this);
         var warnings = Problem.merged(problems).stream()
                 .filter(it -> it.severity() == Problem.Severity.WARNING)
                 .filter(it -> !postpones(it) && !ProblemsText.isEffect(it, this))

@@ -38,6 +38,11 @@ final class ProblemsText {
         return ProblemLayout.all(errors, plan.cluster().hosts());
     }
 
+    /** The number of blocks that {@link #errors} shows. */
+    static int errorCount(Plan plan) {
+        return ProblemLayout.groups(Diagnostics.errors(plan.diagnostics()), plan.cluster().hosts()).size();
+    }
+
     /** The root causes, with the number of steps that cannot be decided because of them. */
     static String causes(Plan plan) {
         long open = plan.steps().stream().filter(PlannedStep::open).count();

@@ -27,8 +27,16 @@ class MessagesTest {
                           sync; reboot
                   help: or set
                           runtime: containerd
-                  help: or write a: {b: [c; d]} and apply
-                          a: {b: [c; d]}""", Messages.of(List.of(error("w1", what, remedy), error("w2", what, remedy))));
+                  help: or write
+                          a: {b: [c; d]}
+                        and apply""", Messages.of(List.of(error("w1", what, remedy), error("w2", what, remedy))));
+    }
+
+    @Test
+    void aMentionedCommandStaysInItsSentence() {
+        for (var remedy : List.of("check it with `kubectl describe`, then apply", "see what `ip a s` prints")) {
+            assertEquals("error[node-problem]: x\n  help: " + remedy, Messages.of(List.of(error("", "x", remedy))));
+        }
     }
 
     @Test

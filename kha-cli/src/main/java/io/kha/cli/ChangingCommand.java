@@ -2,6 +2,9 @@ package io.kha.cli;
 
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Loss;
@@ -126,7 +129,7 @@ abstract class ChangingCommand extends ClusterCommand {
         }
         if (plan.saved()) {
             people().println(
-                            "This is the plan as it was saved. kha skips finished steps, and refuses a plan that is out of date.");
+                            "This is the plan as it was saved. kha checks the hosts only when the apply starts.\nIt skips finished steps, and refuses the plan if it is out of date or a needed host is down.");
         }
         people().print(shown(plan, diff));
         approval.require(terminal(), plan, accepted);
@@ -139,12 +142,28 @@ abstract class ChangingCommand extends ClusterCommand {
             if (plan.saved() && outcome instanceof Outcome.Applied applied && applied.changes() == 0) {
                 people().println("Nothing of this plan was left: nothing was built, changed or destroyed now.");
             }
-            report(text(outcome), outcome);
+            report(text(outcome) + (outcome instanceof Outcome.Applied done ? rest(plan, done) : ""), outcome);
             if (!goesOn && outcome instanceof Outcome.Applied) {
                 suggestNext(plan);
             }
             return exit(outcome);
         });
+    }
+
+    /** Explains why an apply made fewer changes than planned, and names the hosts that it left out. */
+    private static String rest(Plan plan, Outcome.Applied applied) {
+        int spared = plan.changes() - applied.changes();
+        var hosts = plan.cluster().hosts().stream().map(Host::name).toList();
+        var absent = plan.diagnostics().stream()
+                .filter(it -> it.code().equals(ErrorCode.HOST_LEFT_OUT))
+                .map(Diagnostic::where)
+                .filter(hosts::contains)
+                .distinct()
+                .toList();
+        var fewer = "; " + spared + " of the " + plan.changes() + " planned " + (spared == 1 ? "was" : "were") + " not needed";
+        var remaining = "\nThe plan left out " + String.join(", ", absent) + ". When "
+                + (absent.size() == 1 ? "the host is" : "the hosts are") + " back, run `kha plan` to see what remains.";
+        return (spared > 0 ? fewer : "") + (absent.isEmpty() ? "" : remaining);
     }
 
     private String text(Outcome outcome) {

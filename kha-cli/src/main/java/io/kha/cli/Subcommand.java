@@ -24,7 +24,7 @@ abstract class Subcommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "The cluster definition. Each further file is an overlay on the earlier ones. Default: cluster.yaml.")
+            description = "The definition (default: cluster.yaml). Each further file is an overlay on the earlier ones.")
     private Path[] files = {Path.of("cluster.yaml")};
 
     private @Nullable Terminal terminal;

@@ -154,6 +154,46 @@ class KeptHostsTest {
         kha(0, "apply --confirm prod", "neither drained nor reset", "a leaving host belongs to no pool");
     }
 
+    @Test
+    void aWaitThatTimesOutSaysWhatItWaitedFor() throws IOException {
+        define(ONE_MASTER + "endpoint: nodeproxy");
+        kha(1, "plan", "unknown value \"nodeproxy\"", "endpoint: nodeProxy");
+        writeWeb("[], nodeSelector: {disk: none}");
+        define(ONE_MASTER + "addons: {install: [{name: web, manifests: web.yaml}]}");
+        kha(1, "apply --yes", "]: timed out waiting until Deployment default/web", "\nthe apply failed: ");
+    }
+
+    @Test
+    void adviceForDeadHostsIsGivenOnce_andNamesThemAll() throws IOException {
+        var text = """
+                name: prod
+                kubernetes: %s
+                masters: [%s10.0.0.13]
+                workers: [10.0.0.21]
+                endpoint: nodeProxy
+                network: {bridge: 10.244.0.0/16}
+                """;
+        var two = "10.0.0.11, 10.0.0.12, ";
+        define(text.formatted("1.35.8", two));
+        kha(0, "apply --yes");
+        kha(0, "simulate --off 10.0.0.21");
+        define(text.formatted("1.36.4", two));
+        var said = kha(2, "verify", "next: make ip-10-0-0-21 reachable");
+        assertFalse(said.contains("help: make"), said);
+        assertTrue(said.lines().count() <= 22, said);
+        kha(0, "apply --yes --absent 10.0.0.21", " not needed\nThe plan left out ip-10-0-0-21.");
+
+        kha(0, "simulate --off 10.0.0.11,10.0.0.12 --on 10.0.0.21");
+        kha(1, "plan", "2 problems", "the API is down", "make ip-10-0-0-11, ip-10-0-0-12 reachable");
+        said = kha(2, "verify", "at least 1 of", "ip-10-0-0-13\n        delete ", "under leaving", "off: ip-10-0-0-11");
+        assertEquals(said.indexOf("kha backup"), said.lastIndexOf("kha backup"), said);
+        kha(0, "backup ./backup --survivor 10.0.0.13");
+        define(text.formatted("1.36.4", "") + "leaving: [10.0.0.11, 10.0.0.12]");
+        kha(0, "restore ./backup --confirm prod");
+        kha(0, "simulate --on 10.0.0.11,10.0.0.12");
+        kha(2, "plan", "wipes 2 hosts");
+    }
+
     @Tag("slow")
     @Test
     void theAdviceForHostsThatAreAwayCanBeFollowed() throws IOException {

@@ -154,7 +154,7 @@ class RootCauseTest extends WithSnapshots {
         says("ERROR host/answers ip-10-0-0-1, ip-10-0-0-2: ", report);
         says("kha.restore", report);
         assertFalse(report.toString().contains("leaders"), report::toString);
-        says("--> ip-10-0-0-1 (likewise ip-10-0-0-2)\n", kha.plan(cluster).summary());
+        says("--> ip-10-0-0-1, ip-10-0-0-2\n", kha.plan(cluster).summary());
     }
 
     private Report begins(String risk, String cause, String next) {

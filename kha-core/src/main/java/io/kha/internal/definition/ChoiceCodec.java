@@ -99,11 +99,13 @@ final class ChoiceCodec<T> implements Codec<T> {
                         .findFirst()
                         .orElse(Meant.text(value))
                 : Meant.text(value);
-        var meant =
-                Spelling.nearest(text, words.keySet()).or(() -> named(text)).or(() -> correction.apply(text));
+        var word = Spelling.nearest(text, words.keySet());
+        var meant = word.or(() -> named(text)).or(() -> correction.apply(text));
         context.error(
                 value,
-                "the key " + ValueNames.or(names()) + " is missing",
+                value instanceof Value.Scalar && word.isPresent()
+                        ? "unknown value " + Shown.quoted(text)
+                        : "the key " + ValueNames.or(names()) + " is missing",
                 meant.map(it -> Meant.write(value, example, it))
                         .or(() -> ForeignKeys.ofValue(value))
                         .orElse("write a mapping with one of these keys"

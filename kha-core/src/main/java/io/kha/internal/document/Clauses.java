@@ -4,6 +4,7 @@ import io.kha.internal.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds the parts of a message for its layout. Quoted text, text in brackets and YAML are never divided. */
 final class Clauses {
@@ -19,6 +20,10 @@ final class Clauses {
 
     /** A longer text stays whole, because unbalanced quotes and brackets take quadratic time. */
     static final int LONGEST = 10_000;
+
+    /** The words before a snippet that tell the reader to type it. */
+    private static final Pattern INSTRUCTION =
+            Pattern.compile("(?i)(\\b(run|with|write|set|merge|add|use|give|as in|example)|:) $");
 
     private record Span(int start, int end) {}
 
@@ -37,6 +42,38 @@ final class Clauses {
             parts.add(text.substring(at, at + part.length()));
             at += part.length();
         }
+        return parts;
+    }
+
+    /** The alternatives and sentences of a remedy, without their separators. */
+    static List<String> sentences(String remedy) {
+        return of(remedy).stream()
+                .map(clause -> clause.replaceFirst("[;.] $", "\n"))
+                .collect(Collectors.joining())
+                .lines()
+                .map(String::strip)
+                .toList();
+    }
+
+    /**
+     * Splits a sentence into prose and snippets in turn, with prose first and last. A snippet in the middle stays in the prose if it is only
+     * mentioned, or is only the name of a command.
+     */
+    static List<String> aroundSnippets(String sentence) {
+        var parts = new ArrayList<String>();
+        int at = 0;
+        for (var it : units(sentence)) {
+            var before = sentence.substring(at, it.start);
+            var unit = sentence.substring(it.start, it.end);
+            boolean typed = it.end == sentence.length()
+                    ? before.endsWith(" ")
+                    : INSTRUCTION.matcher(before).find() && !unit.matches("`\\w+ [\\w-]+`");
+            if (typed && SNIPPET.matcher(unit).matches()) {
+                parts.addAll(List.of(before, unit));
+                at = it.end;
+            }
+        }
+        parts.add(sentence.substring(at));
         return parts;
     }
 

@@ -4,10 +4,13 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Problem;
+import io.kha.Wording;
 import io.kha.internal.model.RootCauses;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -30,6 +33,7 @@ public final class ProblemLayout {
     static final String OUTPUT = "  | ";
 
     private static final String SNIPPET = " ".repeat(10);
+    private static final String CONTINUED = " ".repeat(8);
     private static final int SHORT = 60;
     private static final Pattern WORD = Pattern.compile("( *)((?:" + Clauses.QUOTED + "|--pin |[^ ])++)");
 
@@ -44,22 +48,40 @@ public final class ProblemLayout {
      * @param hosts the hosts that the texts may name; may be empty
      */
     public static String all(List<Diagnostic> problems, List<Host> hosts) {
-        var addresses = hosts.stream().collect(Collectors.toMap(Host::name, Host::address, (a, b) -> a));
-        return Lists.grouped(problems, it -> label(it) + RootCauses.general(words(it), it.where(), addresses))
-                .values()
-                .stream()
-                .map(alike -> alike(alike, Integer.MAX_VALUE))
-                .collect(Collectors.joining());
+        return groups(problems, hosts).stream().map(alike -> alike(alike, Integer.MAX_VALUE)).collect(Collectors.joining());
     }
 
-    /** One block for problems that differ only in their host. It has the first problem's texts, and shortens a list of more than {@code most} places. */
+    /** The problems of each block that {@link #all} shows. */
+    public static Collection<List<Diagnostic>> groups(List<Diagnostic> problems, List<Host> hosts) {
+        var addresses = hosts.stream().collect(Collectors.toMap(Host::name, Host::address, (a, b) -> a));
+        return Lists.grouped(problems, it -> label(it) + RootCauses.general(words(it), it.where(), addresses))
+                .values();
+    }
+
+    /** One block for problems that differ only in their host. If their texts are too many to show, the first is the example. A list of more than {@code most} places is shortened. */
     static String alike(List<Diagnostic> alike, int most) {
         var first = alike.get(0);
         var places = alike.stream().map(ProblemLayout::place).distinct().toList();
-        var where = places.size() == 1 || alike.stream().allMatch(it -> words(it).equals(words(first)))
-                ? named(places, most)
-                : places.get(0) + " (likewise " + named(places.subList(1, places.size()), most) + ")";
-        return block(label(first), where, first.what(), first.remedy());
+        var facts = alike.stream().map(Diagnostic::what).distinct().toList();
+        var remedies = alike.stream()
+                .map(it -> forAll(it.remedy(), it.where(), places))
+                .distinct()
+                .toList();
+        boolean few = facts.size() == 1 || (facts.size() <= 3 && first.what().length() <= SHORT);
+        var what = few ? String.join("\n  also: ", facts) : first.what();
+        var example = "  note: this text is for " + places.get(0) + ", and applies to each host listed\n";
+        return block(label(first), named(places, most), what, remedies.get(0)) + (few && remedies.size() == 1 ? "" : example);
+    }
+
+    /** Makes the advice for one unreachable host name all of them. */
+    static String forAll(String remedy, String host, List<String> hosts) {
+        if (host.isEmpty() || hosts.size() == 1) {
+            return remedy;
+        }
+        var words = Wording.COMMAND;
+        return remedy.replace(Remedy.REACH.in(words, host), Remedy.REACH.in(words, Lists.few(hosts)))
+                .replace("it: " + Remedy.PLAN_WITHOUT.in(words, host), "them: " + Remedy.PLAN_WITHOUT.in(words, hosts))
+                .replace("if it is lost", "if a host is lost");
     }
 
     private static String named(List<String> places, int most) {
@@ -135,22 +157,19 @@ public final class ProblemLayout {
 
     /** The alternatives and sentences of a remedy, one below the other. */
     public static String items(String prefix, String remedy) {
-        return Clauses.of(remedy).stream()
-                .map(clause -> clause.replaceFirst("[;.] $", "\n"))
-                .collect(Collectors.joining())
-                .lines()
-                .map(alternative -> item(prefix, alternative.strip()))
-                .collect(Collectors.joining());
+        return Clauses.sentences(remedy).stream().map(it -> item(prefix, it)).collect(Collectors.joining());
     }
 
-    /** A snippet that ends its sentence moves below it. Others are repeated there, so that the sentence stays readable. */
+    /** What the reader has to type gets its own line, and the sentence continues below it. */
     private static String item(String prefix, String sentence) {
-        var snippets = Clauses.snippets(sentence);
-        boolean moves = snippets.size() == 1 && sentence.endsWith(" " + snippets.get(0));
-        var lead = moves ? sentence.substring(0, sentence.lastIndexOf(" " + snippets.get(0))) : sentence;
-        return snippets.stream()
-                .map(snippet -> SNIPPET + snippet.replaceAll("^`|`$", "") + "\n")
-                .collect(Collectors.joining("", prefix + lead + "\n", ""));
+        var parts = Clauses.aroundSnippets(sentence);
+        var text = new StringBuilder(prefix + parts.get(0).strip() + "\n");
+        for (int i = 1; i < parts.size(); i += 2) {
+            text.append(SNIPPET + parts.get(i).replaceAll("^`|`$", "") + "\n");
+            var rest = parts.get(i + 1).replaceFirst("^[,.:]", "").strip();
+            text.append(rest.isEmpty() ? "" : CONTINUED + rest + "\n");
+        }
+        return text.toString();
     }
 
     /** Breaks long lines between words. Commands, YAML, quotations and the output of programs stay whole. */
@@ -161,7 +180,8 @@ public final class ProblemLayout {
             section = line.startsWith(SNIPPET) ? section : SECTION.matcher(line).lookingAt();
             boolean whole = line.length() > Clauses.LONGEST || line.startsWith(OUTPUT) || (line.startsWith(SNIPPET) && !section);
             int depth = Math.max(section ? SNIPPET.length() : 0, line.length() - line.stripLeading().length());
-            var indent = " ".repeat(depth + (line.startsWith("help: ", depth) ? 6 : 2));
+            boolean advice = line.startsWith("help: ", depth) || line.startsWith("next: ", depth);
+            var indent = depth == CONTINUED.length() ? CONTINUED : " ".repeat(depth + (advice ? 6 : 2));
             lines.add(whole || line.length() <= columns ? line : broken(line, indent, columns));
         }
         return String.join("\n", lines);

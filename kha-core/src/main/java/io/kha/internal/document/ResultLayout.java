@@ -1,6 +1,7 @@
 package io.kha.internal.document;
 
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Health;
 import io.kha.KhaException;
 import io.kha.Outcome;
@@ -8,9 +9,11 @@ import io.kha.Problem;
 import io.kha.Report;
 import io.kha.RunFailedException;
 import io.kha.internal.model.CheckIds;
+import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Diagnostics;
 import io.kha.transport.CommandAnswer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -21,6 +24,9 @@ public final class ResultLayout {
     private static final int OUTPUT_ROWS = 14;
 
     private static final int NAMED_HOSTS = 10;
+
+    /** How many rows of a report fit such a screen, together with a notice above and the prompt below. */
+    private static final int REPORT_ROWS = 28;
 
     private ResultLayout() {}
 
@@ -64,6 +70,8 @@ public final class ResultLayout {
         if (it.operation().isEmpty() && !output.isEmpty()) {
             what.append(output.get(0)).append('\n');
             output = output.subList(1, output.size());
+        } else if (outcome.code().equals(ErrorCode.WAIT_TIMED_OUT) && it.operation().startsWith("wait until ")) {
+            what.append(it.operation().replaceFirst("wait", "timed out waiting")).append('\n');
         } else {
             what.append("an operation ")
                     .append(it.exit() == CommandAnswer.NO_TIME ? "timed out or was killed" : "failed")
@@ -81,9 +89,10 @@ public final class ResultLayout {
                 .map(planned -> ", in the step \"" + planned.title() + '"')
                 .orElse("");
         var label = ProblemLayout.label(Problem.Severity.ERROR, outcome.code());
+        var ending = outcome.toString().substring(it.message().length()).strip();
         return (early == 0 ? "" : "Earlier output of the failure below:\n" + quoted(output.subList(0, early)) + "\n")
                 + ProblemLayout.block(label, it.host() + step, what.toString(), it.remedy())
-                + outcome.toString().substring(it.message().length()).strip();
+                + (ending.contains("refused") ? ending : "the apply failed: " + ending);
     }
 
     private static String quoted(List<String> output) {
@@ -101,20 +110,44 @@ public final class ResultLayout {
         var groups = causes.groups(report.findings());
         var summary = causes.summary(report.findings());
         text.append('\n');
+        List<String> next = List.of();
         if (!summary.isEmpty() && hasSummary(groups.get(0).get(0))) {
-            text.append("  " + summary.get(0) + "\n")
-                    .append(ProblemLayout.items("  next: ", summary.get(1).substring("next: ".length())));
+            next = next(groups.get(0), summary.get(1).substring("next: ".length()));
+            text.append("  " + summary.get(0) + "\n").append(ProblemLayout.items("  next: ", String.join("; ", next)));
         }
+        text.append(groups.isEmpty() ? "  " : "\n");
         for (var group : groups) {
-            text.append('\n')
-                    .append(ProblemLayout.alike(
-                            group.stream().map(ResultLayout::brief).toList(), NAMED_HOSTS));
+            var said = group.equals(groups.get(0)) ? next : List.<String>of();
+            text.append(ProblemLayout.alike(group.stream().map(it -> brief(it, said)).toList(), NAMED_HOSTS));
             int more = group.stream().mapToInt(it -> it.brief().consequences()).sum();
             if (more > 0) {
                 text.append("  note: this also explains " + more + (more == 1 ? " other finding\n" : " other findings\n"));
             }
         }
-        return text + (groups.isEmpty() ? "  " : "\n") + CheckIds.leaders(report.checks());
+        var all = (text + CheckIds.leaders(report.checks())).stripTrailing();
+        boolean scrolls = ProblemLayout.wrapped(all, 100).lines().count() > REPORT_ROWS;
+        return scrolls ? all + "\n\n" + verdict : all;
+    }
+
+    /** The first thing to do about the root cause, and the alternatives whose commands its block does not show. */
+    private static List<String> next(List<Symptom> root, String advice) {
+        var first = root.get(0);
+        if (isUnreachable(first)) {
+            var hosts = root.stream().map(it -> it.finding().host()).toList();
+            return Clauses.sentences(ProblemLayout.forAll(first.brief().next(), hosts.get(0), hosts));
+        }
+        var next = new ArrayList<String>();
+        for (var sentence : Clauses.sentences(advice)) {
+            if (next.isEmpty() || Clauses.snippets(sentence).stream().noneMatch(first.finding().remedy()::contains)) {
+                next.add(sentence);
+            }
+        }
+        return next;
+    }
+
+    /** The summary for an unreachable host has all the advice of its finding. */
+    private static boolean isUnreachable(Symptom symptom) {
+        return symptom.brief().rank() == Rank.SILENT && symptom.code().equals(ErrorCode.HOST_UNREACHABLE);
     }
 
     /** Whether the summary would say more than the first block does. */
@@ -123,10 +156,12 @@ public final class ResultLayout {
                 || !first.brief().next().equals(first.finding().remedy());
     }
 
-    private static Diagnostic brief(Symptom symptom) {
+    /** A finding without the advice that the summary has given. */
+    private static Diagnostic brief(Symptom symptom, List<String> said) {
         var it = symptom.finding();
+        boolean repeats = !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(Clauses.sentences(it.remedy())));
         var severity = Problem.Severity.valueOf(it.severity().name());
         return Diagnostic.of(
-                symptom.code(), new Problem(severity, it.host(), symptom.brief().detail(), it.remedy()));
+                symptom.code(), new Problem(severity, it.host(), symptom.brief().detail(), repeats ? "" : it.remedy()));
     }
 }

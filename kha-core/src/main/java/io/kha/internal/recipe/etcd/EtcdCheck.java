@@ -223,6 +223,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         if (survivors.isEmpty()) { // why no host answers says more, such as a wrong key
             return lost.root(Rank.COMPONENT);
         }
+        int needed = cluster.etcdMembers().size() / 2 + 1 - survivors.size();
+        var enough = needed > 0 && needed < silent.size() ? "at least " + needed + " of " : "";
         return SurvivingMembers.areEnough(fleet)
                 ? lost.root(
                         Rank.QUORUM,
@@ -233,7 +235,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                         Rank.QUORUM,
                         silent,
                         "no answer, so etcd has no quorum and the API is down",
-                        Remedy.REACH.in(cluster, String.join(", ", silent)) + "; if lost for good, begin with "
+                        Remedy.REACH.in(cluster, enough + String.join(", ", silent)) + "; if lost for good, begin with "
                                 + Remedy.BACKUP_FROM.in(cluster, survivors.get(0)));
     }
 

@@ -71,8 +71,8 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
                 ? Decision.satisfied()
                 : Decision.refused(
                         "etcd",
-                        "etcd has no quorum without the members " + lost
-                                + ", which do not answer or have no data. Without a quorum, no member can be removed or added",
+                        "etcd has no quorum, so the API is down: the members " + lost
+                                + " do not answer or have no data. Without a quorum, no member can be removed or added",
                         SurvivingMembers.recovery(fleet));
     }
 

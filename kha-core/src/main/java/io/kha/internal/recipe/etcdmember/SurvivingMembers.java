@@ -15,6 +15,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.LinkedHashMap;
@@ -110,9 +111,13 @@ public final class SurvivingMembers {
                             + " has newer data"
                         : "")
                 + (silent.isEmpty() ? "" : ", " + Remedy.FORGET.in(fleet, silent) + " or put clean hosts in their place")
+                + (silent.isEmpty() || silent.stream().anyMatch(fleet.cluster().outForRepair()::contains)
+                        ? ""
+                        : " (list the deleted hosts under leaving, so that kha notices if they come back)")
                 + Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), "")
                 + ", then " + Remedy.RESTORE.applied(fleet.cluster())
-                + ". Keep lost hosts switched off";
+                + ". Keep lost hosts switched off"
+                + (silent.isEmpty() ? "" : ": " + Lists.few(silent.stream().map(Host::name).toList()));
     }
 
     /** That backup gets the version and the endpoint that a master runs with, and its restore needs them in the definition. */

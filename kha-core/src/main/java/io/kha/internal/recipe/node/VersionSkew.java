@@ -84,7 +84,7 @@ public final class VersionSkew {
         if (from.minor() > to.minor()) {
             return Optional.of(Decision.refused(
                     name,
-                    what,
+                    what + ", and kha cannot downgrade it",
                     !cluster.masters().contains(seen.host())
                                     && running(fleet)
                                             .filter(it -> it.minor() < from.minor())
@@ -93,7 +93,7 @@ public final class VersionSkew {
                             + Remedy.RESET_HOSTS.in(fleet)
                             : "define " + from + " or a later version, as in " + Remedy.SET_VERSION.in(cluster, from)
                             + "; the only way to downgrade to an earlier minor version is to restore a backup or snapshot from that time: "
-                            + Remedy.RESTORE.in(fleet)));
+                            + Remedy.RESTORE.in(fleet) + ". " + Remedy.SNAPSHOTS.in(fleet) + " lists the snapshots"));
         }
         if (!new Release(from).isMaintained()) {
             return Optional.of(Decision.refused(name, what, "define " + from + ". kha upgrades clusters from 1.15 on"));
