@@ -67,7 +67,7 @@ class DnsDefinitionTest {
                 "127.0.0.53 leads back",
                 "10.96.0.10 leads back",
                 "\"10.0.0.2:65536\" is not the address",
-                "the servers of local would be asked for the cluster's own names",
+                "the DNS servers of the zone local would be asked for the cluster's own names",
                 "\"a b\" is not the name of a zone",
                 "empty.example has no name server");
     }

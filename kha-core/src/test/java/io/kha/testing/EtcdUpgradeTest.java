@@ -87,7 +87,7 @@ class EtcdUpgradeTest {
         build(c -> {});
         apply("3.6.14", Map.of());
         send("3.7.1", Map.of());
-        isRefused("the member's log still has entries of etcd 3.5");
+        isRefused("the etcd member's write-ahead log still has entries of etcd 3.5");
         apply("3.6.14", Map.of("snapshot-count", "1"));
         apply("3.7.1", Map.of());
         lab.isDone();
@@ -159,7 +159,7 @@ class EtcdUpgradeTest {
         inContainers("3.6.14", Map.of());
         lab.apply().orThrow();
         inContainers("3.7.1", Map.of());
-        isRefused("the member's log still has entries of etcd 3.5");
+        isRefused("the etcd member's write-ahead log still has entries of etcd 3.5");
         lab.fleet.advance(Duration.ofHours(4));
         assertEquals(List.of(), lab.plan().errors());
     }
@@ -196,7 +196,7 @@ class EtcdUpgradeTest {
         build(c -> c.etcd(Etcd.stacked()));
         EtcdClusters.in(lab.fleet).running().get(0).cluster().v2RequestsUntil = Instant.MAX;
         define(c -> c.kubernetes("1.37.1"));
-        isRefused("the member's log still has entries of etcd 3.5");
+        isRefused("the etcd member's write-ahead log still has entries of etcd 3.5");
     }
 
     /** Applies a plan that has no error, and fails before anything restarts. */

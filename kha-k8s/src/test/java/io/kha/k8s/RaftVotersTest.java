@@ -30,6 +30,6 @@ class RaftVotersTest extends WithSnapshots {
         assertEquals(findings(""), findings("raft b\nraft a\nlisted a\nlisted b\n"));
         says("has the voters [a], but its member list has [a, b]", findings("raft a\nlisted a\nlisted b\n"));
         says("has the voters [a, b], but its member list has [a]", findings("raft a\nraft b\nlisted a\n"));
-        says("cannot be read, so its voters were not checked", findings(3, "raft a\n"));
+        says("cannot be read, so the voting etcd members that it lists were not checked", findings(3, "raft a\n"));
     }
 }

@@ -164,7 +164,7 @@ final class AuthenticationCheck implements Check {
         } else if (claim && !mapping.hasNonNull("prefix")) {
             findings.error(where, "the claim has no prefix", "add prefix, which may be \"\"");
         } else if (expression && mapping.hasNonNull("prefix")) {
-            findings.error(where, "an expression cannot have a prefix", "put the prefix into the expression");
+            findings.error(where, "a claim mapping with an `expression` cannot have a prefix", "put the prefix into the expression");
         }
     }
 

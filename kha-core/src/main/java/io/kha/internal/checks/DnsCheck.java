@@ -91,8 +91,8 @@ final class DnsCheck implements Check {
         } else if (within("svc." + domain, zone) || within(zone, "svc." + domain)) {
             findings.error(
                     "dns.zones",
-                    "the servers of " + zone + " would be asked for the cluster's own names in svc." + domain,
-                    "name zones that do not overlap with it, or make these servers the upstream ones");
+                    "the DNS servers of the zone " + zone + " would be asked for the cluster's own names in svc." + domain,
+                    "name zones that do not overlap with the cluster's domain, or make these DNS servers the upstream ones");
         } else if (servers.isEmpty()) {
             findings.error(
                     "dns.zones",

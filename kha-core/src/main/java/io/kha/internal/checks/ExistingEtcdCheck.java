@@ -44,7 +44,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
     private static void endpoints(ExistingEtcd etcd, Draft draft, Findings findings) {
         var example = "https://10.0.0.21:2379";
         if (etcd.endpoints().isEmpty()) {
-            findings.error(WHERE + ".endpoints", "no member is named", "give the members' URLs, such as " + example);
+            findings.error(WHERE + ".endpoints", "no member is named for the existing etcd cluster", "give the members' URLs, such as " + example);
         }
         var named = new HashSet<String>();
         for (int i = 0; i < etcd.endpoints().size(); i++) {
@@ -122,7 +122,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
         if (!draft.etcd().equals(Etcd.existing(any -> etcd))) {
             findings.error(
                     "etcd",
-                    "kha does not run an existing etcd, so the other etcd settings have no effect",
+                    "kha does not manage an existing etcd (set in `etcd.existing`), so the other etcd settings have no effect",
                     "remove them, or " + own);
         }
         if (draft.binaries() != null) {

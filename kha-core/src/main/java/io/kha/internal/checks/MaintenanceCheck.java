@@ -32,7 +32,7 @@ final class MaintenanceCheck implements Check {
         if (draft.etcd().existing().isPresent()) {
             findings.error(
                     where,
-                    "kha does not run an existing etcd, so it cannot schedule snapshots on its members",
+                    "kha does not manage an existing etcd (set in `etcd.existing`), so it cannot schedule snapshots on its members",
                     "remove snapshots, and let whoever runs that etcd take them");
         }
         // Only then does a calendar repeat it evenly, so that the members keep their distance through reboots.
@@ -47,7 +47,7 @@ final class MaintenanceCheck implements Check {
         if (timer.keep() < 1 || timer.keep() > 1000) {
             findings.error(
                     where + ".keep",
-                    "a member cannot keep " + timer.keep() + " snapshots",
+                    "an etcd member cannot keep " + timer.keep() + " snapshots",
                     "give a number from 1 to 1000");
         }
         timer.folder().ifPresent(folder -> {

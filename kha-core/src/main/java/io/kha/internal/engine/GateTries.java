@@ -176,8 +176,8 @@ record GateTries(
                         node.step().id(),
                         wait.describe(),
                         Math.max(-1, last.exit()),
-                        "the gate has not passed in " + wait.deadline().toSeconds() + " s; " + output(),
-                        "fix the cause, or change the gate or its timeout in " + call.setting()
+                        "this check has not passed in " + wait.deadline().toSeconds() + " s; " + output(),
+                        "fix the cause, or change the check or its timeout in " + call.setting()
                                 + ", then apply again, which resumes at this node");
                 end(1, () -> {});
             } else {

@@ -29,7 +29,7 @@ public final class BundleRun {
         if (Sources.in(cluster).confined()) {
             throw new KhaException(
                     ErrorCode.NOT_ALLOWED,
-                    "for a bundle, this machine would run the definition's programs and addons.helm, and contact its"
+                    "the definition was loaded as untrusted: for a bundle, this machine would run the binaries named in `programs` and `addons.helm` of the definition, and contact its"
                             + " registries and repositories: review the definition, and read it as a trusted one");
         }
     }

@@ -140,7 +140,7 @@ public record Credentials(Engine engine, Cluster cluster) {
     public JoinToken joinToken(Duration life) throws InterruptedException {
         if (cluster.binaries().isPresent()) {
             throw ErrorCode.UNSUPPORTED.exception(
-                    "a cluster from binaries has no kubeadm to join with: add the host to the definition's workers");
+                    "there is no join command, because a cluster whose definition sets `binaries` has no kubeadm to join with: add the host to the definition's workers");
         }
         if (Balancer.onEveryNode(cluster)) {
             throw ErrorCode.UNSUPPORTED.exception(

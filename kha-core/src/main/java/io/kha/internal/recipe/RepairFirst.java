@@ -184,7 +184,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                     .anyMatch(step -> step.isAmong(plan.steps()))) {
                 plan.postpone(
                         restart.step(),
-                        "a restart of an etcd member would stop the API until this plan has changed the members",
+                        "a restart of an etcd member would stop the API until this plan has changed the members of etcd, so the restart is left to the next plan",
                         "then apply " + Remedy.NEW_PLAN.in(fleet));
             }
         }

@@ -203,7 +203,7 @@ public final class AddonRecipe {
         public Decision decide(Seen seen, Fleet fleet) {
             return Decision.refused(
                     "addons",
-                    "the recipe has no client for the Kubernetes API that can install the " + title(),
+                    "this kha has no client for the Kubernetes API that can install the " + title(),
                     "add the module kha-k8s, or drop the add-on");
         }
     }

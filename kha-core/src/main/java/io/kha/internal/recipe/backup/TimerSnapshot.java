@@ -91,7 +91,7 @@ public record TimerSnapshot(SnapshotName name, Host member) {
         }
         if (kept.isEmpty() && !seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
             throw refused(
-                    "it contains no keys, and the keys that it needs have since been rotated. Choose a later snapshot, or the one that kha saved with the keys before that rotation. "
+                    "it contains no copy of the cluster's cryptographic keys, and the keys that it needs have since been rotated. Choose a later snapshot, or the one that kha saved with the keys before that rotation. "
                             + Remedy.SNAPSHOTS.in(fleet) + " lists the snapshots");
         }
         var keys = !kept.isEmpty() ? kept : BackupContents.of(master, fleet).keys();

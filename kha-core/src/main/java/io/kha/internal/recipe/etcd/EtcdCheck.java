@@ -121,7 +121,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                         warning(
                                 host.name(),
                                 "the newest raft snapshot in " + member.data()
-                                        + "/snap cannot be read, so its voters were not checked",
+                                        + "/snap cannot be read, so the voting etcd members that it lists were not checked",
                                 "verify again, since etcd may have been writing it; if the warning stays, check the host's disk"));
             }
             for (var stranger : EtcdPart.ofStrangers(host, fleet).entrySet()) {

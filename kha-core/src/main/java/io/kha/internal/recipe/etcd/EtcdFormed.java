@@ -81,7 +81,7 @@ public final class EtcdFormed extends NamedStep {
         if (fleet.answering(members).size() < members.size()) {
             return Optional.of(Decision.refused(
                     seen.host().name(),
-                    "some etcd members do not answer, and they may hold an existing etcd",
+                    "some etcd members do not answer, and they may hold an existing etcd cluster's data, so kha does not bootstrap a new etcd cluster",
                     Repairs.backOrForgotten(fleet.cluster().etcdMembers(), fleet)));
         }
         return members.stream()

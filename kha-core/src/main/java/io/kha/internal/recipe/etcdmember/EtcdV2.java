@@ -44,7 +44,7 @@ public final class EtcdV2 {
                 ? Optional.of(
                         Decision.refused(
                                 seen.host().name(),
-                                "the member's log still has entries of etcd 3.5, and etcd 3.7 does not start with them",
+                                "the etcd member's write-ahead log still has entries of etcd 3.5, and etcd 3.7 does not start with them",
                                 "wait until etcd 3.6 has made a snapshot, which it does every 10,000 writes, a few hours in an idle cluster."
                                         + " Or apply the current version with snapshot-count=1 in etcd's extraArgs, and then without it"))
                 : Optional.empty();

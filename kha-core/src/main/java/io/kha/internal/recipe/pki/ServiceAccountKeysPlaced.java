@@ -72,7 +72,7 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep {
             return Decision.refused(
                     seen.host().name(),
                     "the masters have different service-account keys: " + keepers,
-                    "find out which keys the cluster uses (apiserver's flag --service-account-key-file), and remove both files on the other masters");
+                    "find out which keys the cluster uses (apiserver's flag --service-account-key-file), and remove both files of the key pair (private and public key) on the masters that have other keys");
         }
         var key = seen.file(KEY);
         if (keepers.contains(seen.host())

@@ -71,7 +71,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                         || seen.file(Notes.ETCD_FORMED).exists())) {
             return Decision.refused(
                     host.name(),
-                    "the host is an etcd member",
+                    "the host is an etcd member, so it cannot be reset by itself",
                     "take the host out of the definition and name it in " + Remedy.LEAVING.in(fleet)
                             + ", which keeps etcd's quorum");
         }

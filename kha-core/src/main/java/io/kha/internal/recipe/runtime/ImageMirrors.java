@@ -80,7 +80,7 @@ public final class ImageMirrors extends NamedStep {
     static Decision withoutVersion(Seen seen, String what) {
         return Decision.refused(
                 seen.host().name(),
-                CONFIGURATION + " has imports or long names of plugins but no `version`, so with " + what
+                CONFIGURATION + " has `imports` or fully qualified plugin names (io.containerd.*) but no `version`, so with " + what
                         + " in it containerd may not start or may lose settings",
                 "write the file with its version and that version's names of plugins, as `containerd config default` does");
     }

@@ -116,7 +116,7 @@ final class NodesHealthy extends ApiCheck {
                     "",
                     "the definition does not name these nodes of the cluster: " + String.join(", ", others),
                     "add them to the definition, or name them in " + Remedy.LEAVING.in(fleet)
-                            + "; nodes that joined by a command need nothing");
+                            + "; nodes that joined with a join command from kha need not be listed");
         }
     }
 }

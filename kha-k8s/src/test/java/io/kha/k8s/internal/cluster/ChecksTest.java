@@ -153,7 +153,7 @@ class ChecksTest {
                         "ERROR nodes/healthy w1: the host is not a node of the cluster: " + NodesReady.JOIN,
                         "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
                                 + " add them to the definition,"
-                                + " or name them in .leaving(..); nodes that joined by a command need nothing"),
+                                + " or name them in .leaving(..); nodes that joined with a join command from kha need not be listed"),
                 found(new NodesHealthy(), given));
     }
 
