@@ -24,7 +24,7 @@ public record MaintenanceWindow(LocalTime from, LocalTime until, ZoneId zone) {
         Objects.requireNonNull(zone, "zone");
         if (from.equals(Objects.requireNonNull(until, "until"))) {
             throw ErrorCode.INVALID_CALL.exception(
-                    "the window opens and closes at " + from + ": give two different times");
+                    "the maintenance window opens and closes at " + from + ": give two different times");
         }
     }
 

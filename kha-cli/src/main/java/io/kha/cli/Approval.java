@@ -62,7 +62,7 @@ final class Approval {
             terminal.err().println();
             throw new KhaException(
                     ErrorCode.CANCELLED,
-                    "\nNothing was changed, because nobody answered. To skip the prompt, add " + options
+                    "\nNothing was changed, because nobody answered the confirmation prompt. To skip the prompt, add " + options
                             + ".");
         }
         if (!answer.strip().equals(destroys ? cluster : "yes")) {

@@ -169,7 +169,7 @@ class EtcdUpgradeTest {
         apply("3.5.33", Map.of("enable-v2", "true"));
         apply("3.5.33", Map.of());
         send("3.6.14", Map.of());
-        isRefused("the member has data of etcd's API v2");
+        isRefused("this host's etcd member has data of etcd's API v2");
 
         send("3.5.33", Map.of());
         var backup = Backup.at(folder.resolve("backup"));

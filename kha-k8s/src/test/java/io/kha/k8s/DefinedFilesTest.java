@@ -232,7 +232,7 @@ class DefinedFilesTest {
                 List.of(
                         manifest + " is edited: --oidc-client-id was removed by hand",
                         RESOLVER + " has another content, mode or owner than defined",
-                        "kube-apiserver is not started with the definition's files and their flags",
+                        "kube-apiserver is not started with the definition's configuration files and the flags that point to them",
                         "the manifest of kube-apiserver was not written with the definition's patches"),
                 kha.verify(FULL).findings().stream().map(Finding::what).toList());
         assertEquals(List.of("kube-apiserver", "kubelet"), restarted(FULL));

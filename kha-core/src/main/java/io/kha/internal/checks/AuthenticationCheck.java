@@ -160,7 +160,7 @@ final class AuthenticationCheck implements Check {
         var claim = !mapping.path("claim").asText("").isEmpty();
         var expression = !mapping.path("expression").asText("").isEmpty();
         if (claim ? expression : needed && !expression) {
-            findings.error(where, "the mapping needs either a claim or an expression", "give one of the two");
+            findings.error(where, "this JWT claim mapping needs either a claim or an expression", "give one of the two");
         } else if (claim && !mapping.hasNonNull("prefix")) {
             findings.error(where, "the claim has no prefix", "add prefix, which may be \"\"");
         } else if (expression && mapping.hasNonNull("prefix")) {

@@ -83,7 +83,7 @@ final class HardeningCheck implements Check {
             if (plugin.path("name").asText().equals(PodSecurity.PLUGIN)) {
                 findings.error(
                         "kubeadm.admissionConfig",
-                        "hardening configures the plugin " + PodSecurity.PLUGIN + " too",
+                        "the definition's `hardening` setting configures the admission plugin " + PodSecurity.PLUGIN + " too",
                         "remove the plugin, and choose level and namespaces with "
                                 + findings.syntax(Remedy.POD_SECURITY));
             }
@@ -118,7 +118,7 @@ final class HardeningCheck implements Check {
         if (Math.min(etcd.clientPort(), etcd.peerPort()) < 1024) {
             findings.error(
                     "etcd",
-                    "with hardening etcd does not run as root, and cannot listen on a port below 1024",
+                    "with the definition's `hardening` setting, etcd does not run as root, and cannot listen on a port below 1024",
                     "use other ports, or remove hardening");
         }
     }

@@ -135,7 +135,7 @@ final class MaintenanceCheck implements Check {
                 findings.error(
                         "maintenance.hostUpdate",
                         Shown.quoted(name)
-                                + " would be used as the name of a host update, so every host would be drained and updated",
+                                + " does not turn updates off: it would be used as the name of a new update of the hosts' operating system, so every host would be drained and updated",
                         "remove the " + findings.syntax(Remedy.SETTER) + " if you want no update");
             } else if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
                 findings.error(

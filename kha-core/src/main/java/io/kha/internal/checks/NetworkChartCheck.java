@@ -149,7 +149,7 @@ final class NetworkChartCheck implements Check {
             if (!isNamed() && NetworkChart.lacksKinds(chart) && network.addons().indexOf(chart) == 0) {
                 findings.warning(
                         AddonCheck.place(network, chart),
-                        "from 3.32 on, this chart lacks the CRDs that it needs, and add-ons come after the network",
+                        "from Calico 3.32 on, this chart lacks the CRDs that it needs. An add-on cannot supply them, because add-ons are installed after the pod network",
                         "unless the cluster has them, list " + NetworkChart.CALICO_CRDS
                                 + " before it in network.install; or " + byName());
             }

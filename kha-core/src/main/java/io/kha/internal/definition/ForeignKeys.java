@@ -109,7 +109,7 @@ final class ForeignKeys {
                     .map(key -> Shown.quoted(key.where().substring(start).replaceAll("\\[\\d+]", "[]")))
                     .distinct()
                     .toList();
-            var what = (wholeFile ? "the other tool's key" : "unknown key") + (names.size() > 1 ? "s " : " ");
+            var what = (wholeFile ? "this file seems to be written for a tool other than kha, and its key" : "unknown key") + (names.size() > 1 ? "s " : " ");
             context.error(keys.get(0).position(), parent.where(), what + String.join(", ", names) + (wholeFile ? " cannot be used as written" : ""), advice.text());
             // The key that the advice names is not also reported as missing.
             advice.targets().stream()

@@ -102,7 +102,7 @@ record Overlay(ReadContext context) {
     private void nothingToRemove(Value value) {
         error(
                 value,
-                "no earlier file has this setting, so it cannot be removed",
+                "no earlier file of the definition has this setting, so this later file cannot remove it",
                 "correct its name, or the order of the files");
     }
 

@@ -102,7 +102,7 @@ public final class DrillRun {
         try {
             for (var part : drill.parts()) {
                 if (cancellation.isCancelled()) {
-                    problems.put("the drill was cancelled before the part " + part, whyCancelled.get());
+                    problems.put("the failover drill was cancelled before its test named " + part, whyCancelled.get());
                     break;
                 }
                 acts.add(act(part, users));

@@ -21,7 +21,7 @@ final class MissingSteps {
                         ErrorCode.INVALID_RECIPE,
                         first.host(),
                         first.id(),
-                        "the plan has steps that the recipe does not have: "
+                        "the plan has steps that the recipe (the list of steps that this kha can run) does not have: "
                                 + missing.stream()
                                         .map(PlannedStep::id)
                                         .distinct()

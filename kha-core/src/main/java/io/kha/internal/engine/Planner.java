@@ -275,7 +275,7 @@ final class Planner {
                                 where(node),
                                 "the step cannot be planned: " + u.getMessage(),
                                 u.why() == UnknownRead.Why.UNSETTLED
-                                        ? "change the step's bound method: it must not need answers that are only known after an apply"
+                                        ? "change the step's Java method bound(..), which lists what the step may do: it must not need data that is only known after an apply"
                                         : Remedies.of(u) + ", then plan again"));
             }
         }
@@ -299,7 +299,7 @@ final class Planner {
                 : Optional.of(Problem.error(
                                 where(node),
                                 gates.get(0)
-                                        + " must run before the next host is changed, but its host does not answer",
+                                        + " (a health check, named as step@host) must run before the next host is changed, but its host does not answer",
                                 Remedies.reach(gates.get(0).host()) + ", then plan again"))
                         .map(it ->
                                 facts.coded(facts.trouble(gates.get(0).host()).code(), it));

@@ -92,7 +92,7 @@ final class SecondCheck {
         Runnable fail = () -> {
             var logged = facts.find(host, read) instanceof CommandAnswer answer ? answer.out() : "";
             var errors = new LastErrors(host.name(), started, logged);
-            var said = "the step still finds something to change: " + change.reason();
+            var said = "the step still finds something to change after it was applied: " + change.reason();
             var remedy = Harmless.isOwn(node.step())
                     ? "something on the host reverted the change: find what does that, then plan again"
                     : "correct the step, so that it is satisfied after its operations, then plan again";

@@ -87,7 +87,7 @@ final class ShellLease implements Lease {
             }
         }
         throw new TransportException(
-                Kind.TIMEOUT, host, "no answer to the lock request within " + limit.toSeconds() + " s");
+                Kind.TIMEOUT, host, "no answer from the host to kha's request to lock it against other runs within " + limit.toSeconds() + " s");
     }
 
     @Override

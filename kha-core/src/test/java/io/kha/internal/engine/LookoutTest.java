@@ -191,7 +191,7 @@ class LookoutTest implements Transport {
         logs = ends("etcd", "write wal: no space left on device");
         var failure = failure(new Op.Unit("kha-etcd.service", Op.Unit.Action.START_NO_WAIT));
         assertEquals(
-                "the step still finds something to change: to do\netcd on m1 has exited with an error:\n"
+                "the step still finds something to change after it was applied: to do\netcd on m1 has exited with an error:\n"
                         + "  write wal: no space left on device",
                 failure.said().strip());
         assertEquals("free space on the host" + AGAIN, failure.remedy());

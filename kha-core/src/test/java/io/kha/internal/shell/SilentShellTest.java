@@ -94,7 +94,7 @@ class SilentShellTest {
     void a_lease_ends_by_its_deadline(String silent) throws Exception {
         var c = connect(silent);
         timeout(
-                "silent: no answer to the lock request within 2 s",
+                "silent: no answer from the host to kha's request to lock it against other runs within 2 s",
                 Duration.ofSeconds(2),
                 () -> c.lease("alice", false));
     }

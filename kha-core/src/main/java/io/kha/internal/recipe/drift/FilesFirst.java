@@ -67,7 +67,7 @@ public final class FilesFirst {
                         serves ? Problem.Severity.WARNING : Problem.Severity.ERROR,
                         host.name(),
                         host.name() + " lacks " + Lists.few(FOR_RENEWAL.files(host, fleet))
-                                + ", so its renewal cannot be completed",
+                                + ", so the renewal of its certificates cannot be completed",
                         "apply " + Remedy.NEW_PLAN.in(fleet)
                                 + ", which writes lost files and renews certificates, even expired ones"))
                 .toList();

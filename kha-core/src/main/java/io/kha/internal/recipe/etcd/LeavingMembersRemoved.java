@@ -50,7 +50,7 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
         if (!away.isEmpty()) {
             return Decision.refused(
                     "etcd",
-                    "a member is to be removed, but " + Repairs.absence(away, cluster),
+                    "an etcd member is to be removed, but " + Repairs.absence(away, cluster),
                     SurvivingMembers.wayBack(fleet));
         }
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());

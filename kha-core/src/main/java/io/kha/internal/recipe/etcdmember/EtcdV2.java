@@ -36,7 +36,7 @@ public final class EtcdV2 {
                     ? Optional.of(
                             Decision.refused(
                                     seen.host().name(),
-                                    "the member has data of etcd's API v2, such as that of a flanneld before 0.18, and etcd 3.6 does not start with it",
+                                    "this host's etcd member has data of etcd's API v2, such as that of a flanneld before 0.18, and etcd 3.6 does not start with it",
                                     "if nothing needs that data, make a backup and restore it with the current etcd, which leaves the v2 data behind. Then upgrade"))
                     : Optional.empty();
         }

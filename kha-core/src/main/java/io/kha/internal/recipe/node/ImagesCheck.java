@@ -42,7 +42,7 @@ public final class ImagesCheck extends NamedCheck {
                 ? Optional.empty()
                 : Optional.of(warning(
                         seen.host().name(),
-                        "images of the archives are missing, so their pods start only if a registry has them: "
+                        "container images that kha loaded from image archives are missing on this host, so their pods start only if a registry has them: "
                                 + String.join(", ", missing),
                         "apply a plan, which loads them again"));
     }

@@ -74,7 +74,7 @@ public final class DefinedFilesCheck extends NamedCheck {
                         .forEach(program -> findings.add(error(
                                 host.name(),
                                 UnitProgram.valueOf(program.name())
-                                        + " is not started with the definition's files and their flags",
+                                        + " is not started with the definition's configuration files and the flags that point to them",
                                 "apply the definition; if the plan has no changes, revert the manual edits in "
                             + start(program, cluster).path())));
                 Patches.TARGETS.stream()

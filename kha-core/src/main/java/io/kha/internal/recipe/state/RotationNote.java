@@ -126,7 +126,7 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
             }
             for (var step : plan.steps()) {
                 if (!note.isOver() && Trait.NEEDS_ONE_AUTHORITY.isOf(step.id())) {
-                    plan.postpone(step.id(), "the rotation has to finish first", remedy);
+                    plan.postpone(step.id(), "the rotation of CAs or keys has to finish first", remedy);
                 } else if (note.hasTwoSigners() && Trait.NEEDS_ONE_SIGNER.isOf(step.id())) {
                     plan.postpone(step.id(), "the rotation's stage has to finish first", remedy);
                 }

@@ -86,7 +86,7 @@ final class Leaders extends ApiCheck {
                 findings.error(
                         joined > 1 ? Sign.NONE : Sign.DIFFERS,
                         "",
-                        component + " has no other process that could take over",
+                        component + " has no other process on standby that could take over as leader",
                         "start its pods on the other masters");
             }
         }
