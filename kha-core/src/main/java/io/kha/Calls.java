@@ -113,7 +113,7 @@ final class Calls {
 
     static <T> Supplier<T> notBegun(Cancellation own) {
         return () -> {
-            throw own.code().exception("cancelled while waiting; nothing was changed");
+            throw own.code().exception("the call to kha was cancelled while waiting; nothing was changed");
         };
     }
 

@@ -91,7 +91,7 @@ class DefinitionTest {
                 say(
                         ONE + "dnsDomain: {{ domain }}\n",
                         "line 6, column 13, dnsDomain: a list or a mapping cannot be a key"),
-                say(ONE + "---\nname: two\n", "line 7, column 1: a second document begins here"),
+                say(ONE + "---\nname: two\n", "line 7, column 1: a second YAML document begins here"),
                 say(ONE + "name: two\n", "line 6, column 1, name: the key is already set in line 1"),
                 say(
                         ONE + "workers:\n\t- 10.0.0.2\n\t- 10.0.0.300\n",

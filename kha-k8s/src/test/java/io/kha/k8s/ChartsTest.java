@@ -324,7 +324,7 @@ class ChartsTest extends WithSnapshots {
                 shop,
                 Chart.of("store-db", folder.resolve("db")).namespace("shop"))));
         says(
-                "Namespace shop of the add-on spaces has the release shop",
+                "Namespace shop of the add-on spaces contains the Helm release shop",
                 kha.plan(cluster.with(c -> c.addons(helm.purge("spaces")))).errors());
         var one = kha.plan(cluster.with(c -> c.addons(helm.purge("shop"))));
         assertFalse(one.destroys().toString().contains("Namespace/shop"), one::diff);

@@ -162,7 +162,7 @@ final class AuthenticationCheck implements Check {
         if (claim ? expression : needed && !expression) {
             findings.error(where, "this JWT claim mapping needs either a claim or an expression", "give one of the two");
         } else if (claim && !mapping.hasNonNull("prefix")) {
-            findings.error(where, "the claim has no prefix", "add prefix, which may be \"\"");
+            findings.error(where, "the claim has no prefix, but the apiserver requires `prefix` when a mapping has `claim`", "add prefix, which may be \"\"");
         } else if (expression && mapping.hasNonNull("prefix")) {
             findings.error(where, "a claim mapping with an `expression` cannot have a prefix", "put the prefix into the expression");
         }

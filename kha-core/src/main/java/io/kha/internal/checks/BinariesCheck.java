@@ -91,7 +91,7 @@ final class BinariesCheck implements Check {
                         || network.image().or(network::pluginImage).isPresent())) {
             findings.error(
                     where,
-                    "flanneld as a systemd unit needs the network flannel, with IPv4 and without images",
+                    "flanneld as a systemd unit needs the pod network flannel, with IPv4 and without custom container images",
                     "set " + findings.syntax(Remedy.SET_FLANNEL));
         }
         findings.warning(

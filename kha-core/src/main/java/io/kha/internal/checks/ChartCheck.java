@@ -41,7 +41,7 @@ final class ChartCheck {
             findings.warning(
                     where + ".values",
                     "whoever has the definition can read what seems to be a secret: " + String.join(", ", keys),
-                    "move each to secretValue");
+                    "move each of these Helm values to the chart's `secretValue`");
         }
         AddonCheck.timeout(where, chart.timeout(), findings);
         chart.secretValues().keySet().forEach(path -> secret(where + ".secretValue", path, chart, values, findings));
@@ -54,7 +54,7 @@ final class ChartCheck {
                 && (chart.login().isPresent() || !chart.ca().isEmpty())) {
             findings.error(
                     where + ".plainHttp",
-                    "login and ca need TLS",
+                    "the chart's settings `login` and `ca` need TLS, but `plainHttp` turns TLS off",
                     "remove them; or give the registry a certificate, and remove plainHttp");
         }
         if ((chart.login().isPresent() || !chart.ca().isEmpty())

@@ -89,7 +89,7 @@ final class MaintenanceCheck implements Check {
                     gate.trouble().isEmpty() ? "this is not the manifest of one Job" : Shown.reason(gate.trouble()),
                     "give a file or a text with one Job of batch/v1, which has a name of a-z, 0-9 and -, and containers with images");
         } else if (gate.kind() == Gate.Kind.CODE && !NameForms.label(text)) {
-            findings.error(where, Shown.quoted(text) + " is not a name for a gate", NameForms.LABEL_REMEDY);
+            findings.error(where, Shown.quoted(text) + " is not a name for a gate (a check before a node is drained, or after it returns)", NameForms.LABEL_REMEDY);
         } else if (gate.kind() == Gate.Kind.COMMAND
                 && (text.isBlank()
                         || text.length() > 8000

@@ -101,7 +101,7 @@ final class NetworkChartCheck implements Check {
             if (draft.serviceProxy().isKubeProxy() && NetworkValues.replacesKubeProxy(values)) {
                 findings.warning(
                         where(),
-                        "the values replace kube-proxy, which the definition still has",
+                        "the CNI chart's values replace kube-proxy, which the definition still enables",
                         "set serviceProxy to none (on a running cluster, first apply these values and delete the DaemonSet kube-proxy)");
             }
         }

@@ -57,7 +57,7 @@ final class PatchCheck implements Check {
                         || !operation.path("path").asText().startsWith("/")) {
                     findings.error(
                             where,
-                            "an operation lacks a known op, or its path",
+                            "a JSON Patch operation lacks a known op, or its path",
                             "write each like {op: add, path: /spec/priority, value: 1}");
                 } else if (!operation.path("op").asText().equals("test")
                         && operation.path("path").asText().matches("/spec(/containers(/0(/command|/image)?)?)?")) {

@@ -57,7 +57,7 @@ final class ProgramCheck implements Check {
             findings.error(
                     "programs",
                     "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
-                    "remove programs, and kha downloads the binaries; or give the release's server archive: "
+                    "remove `programs`, and kha downloads the binaries; or give the release's server archive: "
                             + findings.syntax(Remedy.SET_ARCHIVE)
                             + "; or use a directory, or binaries that are already on the hosts");
         } else if (programs instanceof AptPrograms apt) {

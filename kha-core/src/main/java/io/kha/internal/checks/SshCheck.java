@@ -52,7 +52,7 @@ final class SshCheck implements Check {
                     if (same != null && own.address().isPresent()) {
                         findings.error(
                                 where,
-                                Shown.plain(same.name()) + " is reached at the same address and port",
+                                Shown.plain(same.name()) + " is reached at the same address and port as this host",
                                 "give each host its own address or port for SSH");
                     }
                 }

@@ -55,8 +55,8 @@ final class SystemNamesCheck implements Check {
                     || system.isFirewallOff()) {
                 findings.error(
                         where,
-                        "a pool cannot have its own repositories, files, proxy, update, selinuxPermissive or firewallOff",
-                        "set these in the cluster's system");
+                        "a pool cannot have its own `repositories`, `files`, `proxy`, `update`, `selinuxPermissive` or `firewallOff`",
+                        "set these in the cluster's top-level `system`");
             }
         }
     }

@@ -120,7 +120,7 @@ final class ReadContext {
         } else if (confinement != null) {
             var text = confinement.manifests.map(all -> all.apply(url));
             if (text.isEmpty()) {
-                refuse(value, "this definition may not use this URL", "write the manifest's text here");
+                refuse(value, "this definition may not use this URL, because the definition is untrusted", "write the manifest's text here");
                 return Optional.empty();
             }
             manifests.put(url, GivenManifest.of(url.toString(), text.get().getBytes(StandardCharsets.UTF_8), ""));

@@ -108,7 +108,7 @@ final class YamlReader {
             return Optional.empty();
         }
         second.ifPresent(node -> context.error(
-                position(node), "", "a second document begins here", "put each cluster into its own file; or put the fields of a KubeletConfiguration under kubeadm.kubelet"));
+                position(node), "", "a second YAML document begins here", "put each cluster into its own file; or put the fields of a KubeletConfiguration under kubeadm.kubelet"));
         if (root instanceof Value.Fields fields) {
             fields.fields().keySet().removeIf(key -> key.matches(Schema.NOT_SETTINGS));
             return Optional.of(fields);

@@ -84,7 +84,7 @@ public final class Connections implements AutoCloseable {
         if (closed) {
             drop(host);
             throw new TransportException(
-                    TransportException.Kind.TIMEOUT, host.name(), "kha was closed while connecting");
+                    TransportException.Kind.TIMEOUT, host.name(), "the Kha instance was closed while connecting to the host");
         }
         return connection;
     }

@@ -120,7 +120,7 @@ final class Planner {
                                 u.code(),
                                 Problem.error(
                                         where(node),
-                                        "kha cannot tell what the step destroys: " + u.getMessage(),
+                                        "kha cannot tell what the step destroys, because it cannot read the current state: " + u.getMessage(),
                                         Remedies.of(u) + ", then plan again")));
         steps.clear();
         for (var step : named) {

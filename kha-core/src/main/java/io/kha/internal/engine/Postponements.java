@@ -35,7 +35,7 @@ final class Postponements {
         var it = new Postponements();
         var cause = Problem.warning(
                 Outcome.Cancelled.POSTPONED,
-                "the saved plan does not revert manual changes",
+                "the saved plan does not revert manual changes to an add-on's objects",
                 "to keep the changes, put them into the add-on; to revert them, plan again, and confirm that loss");
         PlanOrigin.of(plan).agenda().postponed().stream()
                 .filter(Agenda::undoesChangesByHand)

@@ -32,8 +32,8 @@ public final class UnreadSecrets {
                 logins.map(login -> login.password()), cluster.downloads().flatMap(it -> it.password()).stream());
         if (charts.stream().anyMatch(UnreadSecrets::in) || passwords.anyMatch(Secret.of(TEXT)::equals)) {
             throw ErrorCode.INVALID_CALL.exception(
-                    "the definition was read for inspection, and lacks secrets that a plan needs:"
-                            + " provide them, and read it again");
+                    "the definition was read for inspection only, and lacks secrets that a plan needs:"
+                            + " provide the secrets, and read the definition again");
         }
     }
 }

@@ -140,7 +140,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                         ErrorCode.STALE_PLAN,
                         step.host(),
                         step.id(),
-                        "the plan has never run, but one of this step's changes is not needed. The plan may be for another definition, or for other secrets or files",
+                        "the plan has never run, but one of this step's changes is not needed in the cluster's current state. The plan may be for another definition, or for other secrets or files",
                         "apply it with the definition that it was made for, or plan again with this one"));
     }
 

@@ -65,7 +65,7 @@ final class ShellLease implements Lease {
                     throw new TransportException(
                             Kind.HELD,
                             host,
-                            "another run holds the lock: " + (f.length > 1 ? f[1] : "unknown") + ", for " + f[0]
+                            "another run holds the lock that kha takes on this host: " + (f.length > 1 ? f[1] : "unknown") + ", for " + f[0]
                                     + " s now");
                 }
                 case "passed" ->

@@ -85,7 +85,7 @@ public final class RaftSnapshot {
         return listed.isEmpty() || raft.equals(listed)
                 ? Optional.empty()
                 : Optional.of(
-                        "the member's raft snapshot has the voters " + raft + ", but its member list has " + listed);
+                        "the etcd member's raft snapshot has the voters " + raft + ", but its member list has " + listed);
     }
 
     /** Whether the voters should be compared, but the snapshot could not be read. */

@@ -92,7 +92,7 @@ public final class KubeadmInit extends NamedStep {
         if (!ControlPlane.allAnswer(fleet)) {
             return Decision.refused(
                     "control plane",
-                    "some masters do not answer, and one of them may have a control plane",
+                    "some masters do not answer, and one of them may have a control plane already, so kha does not create a new cluster",
                     Repairs.backOrForgotten(fleet.cluster().masters(), fleet));
         }
         if (!ControlPlane.firstMaster(fleet).filter(seen.host()::equals).isPresent()) {

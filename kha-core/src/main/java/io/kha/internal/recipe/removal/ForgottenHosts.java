@@ -92,7 +92,7 @@ final class ForgottenHosts {
                 ? Optional.empty()
                 : Optional.of(Problem.error(
                         cluster.name(),
-                        "the apply would cut off nodes that the definition has only as etcd members: "
+                        "the apply would cut off Kubernetes nodes that the definition lists only as etcd members: "
                             + String.join(", ", names),
                         EtcdInstructions.otherRole(cluster)));
     }

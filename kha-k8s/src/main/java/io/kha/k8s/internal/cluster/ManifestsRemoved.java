@@ -178,8 +178,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             if (release.isPresent()) {
                 return Decision.refused(
                         "addons.purge",
-                        each + " of the add-on " + each.addon() + " has the release " + release.get()
-                                + ", which Helm could not uninstall without it",
+                        each + " of the add-on " + each.addon() + " contains the Helm release " + release.get()
+                                + ", which Helm could not uninstall without that namespace",
                         "remove " + each.addon() + " from purge for this apply, and purge it in the next one");
             }
         }

@@ -67,7 +67,7 @@ final class NodesAsDefined extends ApiCheck {
             findings.warning(
                     "",
                     "an apply that drains nodes has not finished, so evicted pods may be missing",
-                    "if it has stopped, plan again: the plan's diff names the nodes and gates that remain, and the workloads that are less ready than before");
+                    "if it has stopped, plan again: the plan's diff names the nodes and gates (the maintenance checks around each drain) that remain, and the workloads that are less ready than before");
         }
     }
 
