@@ -129,7 +129,7 @@ class GivenNetworksTest {
                 .orElseThrow()
                 .ops()
                 .toString();
-        assertTrue(ops.matches("(?s).*the CNI plugin's pod on .* is ready.*cordon away.*"), ops);
+        assertTrue(ops.matches("(?s).*the CNI plugin's pod on .* is ready.*script uncordon.*"), ops);
     }
 
     private Plan converged(Cluster cluster) {

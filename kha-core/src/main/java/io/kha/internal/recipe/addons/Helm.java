@@ -44,7 +44,7 @@ final class Helm {
     /** Waits until no Helm runs. Its unit also outlasts its result by a moment, in which the next call could not start. */
     static Op ended(Duration timeout) {
         return new Op.Await(
-                "no earlier Helm runs",
+                "no earlier Helm process is running",
                 List.of("sh", "-c", "! systemctl is-active --quiet kha-helm.service", "helm-ended"),
                 limit(timeout),
                 Duration.ofSeconds(1));

@@ -337,7 +337,7 @@ final class Revision {
 
     Op sparing(Content patch, Fleet fleet) {
         return patch(
-                "mark the data of the release " + name() + ", and objects that are not its alone, as kept",
+                "mark the data of the release " + name() + ", and objects that it shares with others, as kept",
                 patch,
                 fleet);
     }

@@ -54,7 +54,7 @@ public record EtcdDataMarked(StepId stepId) implements StepWithId, MaintenanceSt
                 NeededOps.written(file.path(), "0600", fleet.cells().content(identity, Content::of)),
                 // With the mark alone, every later plan would refuse the member's own data.
                 new Op.Await(
-                        "the data has the identity",
+                        "etcd's data is marked with the cluster's identity",
                         List.of("test", "-f", file.path()),
                         Duration.ofSeconds(5),
                         Duration.ofSeconds(1)),

@@ -89,7 +89,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
                     fleet,
                     ErrorCode.ETCD_QUORUM,
                     "etcd",
-                    "a member is to be added while others do not answer",
+                    "an etcd member is to be added while others do not answer",
                     Repairs.wayBackAmong(cluster.etcdMembers(), fleet));
         }
         var waiting = cluster.etcdMembers().stream()
@@ -115,7 +115,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
                     fleet,
                     ErrorCode.ETCD_QUORUM,
                     "etcd",
-                    "a member is to be added, but etcd has no quorum",
+                    "an etcd member is to be added, but etcd has no quorum",
                     SurvivingMembers.remedy(fleet));
         }
         var etcdctl = Etcdctl.apart(seen, fleet);

@@ -114,7 +114,7 @@ public record EtcdMembership(
         if (!forgotten(cluster).isEmpty()) {
             return Optional.of(Decision.refused(
                     "etcd",
-                    "a member is to be added, but etcd has members that are not in the definition: "
+                    "an etcd member is to be added, but etcd has members that are not in the definition: "
                             + String.join(", ", forgotten(cluster)),
                     wayOut(cluster, "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster))));
         }
@@ -131,7 +131,7 @@ public record EtcdMembership(
                 .findFirst()
                 .map(url -> Decision.refused(
                         "etcd",
-                        "a member is to be added, but the join of " + url
+                        "an etcd member is to be added, but the join of " + url
                             + " never finished, and etcd allows only one learner at a time",
                         "name that host in " + Remedy.LEAVING.in(cluster)
                             + ", which removes its learner; or define it as an etcd member again"));

@@ -1,4 +1,4 @@
-# plan: keep a copy of containerd's configuration, to go back to if containerd refuses the new one
+# plan: keep a copy of containerd's configuration, for a rollback if containerd refuses the new one
 kept=/etc/kha/containerd-before
 [ ! -d $kept ] || exit 0 # an interrupted apply has made it, and may have changed the files since
 rm -rf $kept.new

@@ -1,4 +1,4 @@
-# plan: restart the kubelet; for a new minor version, first end the control plane gently
+# plan: restart the kubelet; for a new minor version, first stop the control plane gracefully
 # effect: restart kubelet $1.. kube-apiserver
 # The kubelet of a patch release keeps the static pods. The running process is asked, because its file has been replaced.
 if pid=$(systemctl show --value -p MainPID kubelet) && was=$("/proc/$pid/exe" --version 2>/dev/null) &&

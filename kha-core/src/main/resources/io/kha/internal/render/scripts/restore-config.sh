@@ -1,4 +1,4 @@
-# plan: write kubeadm-config anew, if the backup's has another kind of etcd or another version than $2
+# plan: rewrite kubeadm-config, if the backup's has another kind of etcd or another version than $2
 # effect: none: the plan tells of the restore as a whole
 within 120 'the ConfigMap kubeadm-config cannot be read' as_master -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
 stored=$said

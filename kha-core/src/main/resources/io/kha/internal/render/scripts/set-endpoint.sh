@@ -1,4 +1,4 @@
-# plan: point the kubeconfigs at $1, and restart the programs that used the former endpoint
+# plan: point the kubeconfigs at $1, and restart the components that used the former endpoint
 # effect: restart kubelet
 pointed="s|(server: ).*|\1https://$endpoint|"
 within 60 "the API does not answer the node at $endpoint" lease

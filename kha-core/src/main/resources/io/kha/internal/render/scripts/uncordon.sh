@@ -1,4 +1,4 @@
-# plan: take kha's cordon away from $1
+# plan: uncordon $1, if kha cordoned it
 node=$1 endpoint=$2
 within 60 'the API does not answer the node' as_node get node "$node" -o 'jsonpath=ours={.metadata.annotations.io\.kha/cordoned}'
 [[ $said != *ours=true* ]] || within 60 'the node cannot be uncordoned' as_node patch node "$node" \
