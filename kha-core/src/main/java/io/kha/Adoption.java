@@ -35,8 +35,8 @@ final class Adoption {
         }
         var better = last.map(revision -> Problem.warning(
                 "history",
-                "this definition is read from the hosts, because the recorded definition of revision " + revision.number() + " needs "
-                        + needs(revision),
+                "this definition is read from the hosts, because the recorded definition of revision "
+                        + revision.number() + " needs " + needs(revision),
                 "take the definition from the cluster's history, and provide what it needs"));
         return new Cluster(
                 found.cluster().draft,

@@ -59,7 +59,8 @@ public final class Backup {
         if (place instanceof Path file) {
             return file;
         }
-        throw new IllegalStateException("this backup has no file: it is a stream, which is either for reading or for writing");
+        throw new IllegalStateException(
+                "this backup has no file: it is a stream, which is either for reading or for writing");
     }
 
     /** The stream of {@link #to}. */

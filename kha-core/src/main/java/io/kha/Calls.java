@@ -219,7 +219,8 @@ final class Calls {
     private void requireIdle() {
         if (running.containsKey(Thread.currentThread())) {
             throw new KhaException(
-                    ErrorCode.INVALID_CALL, "an event listener in your Java code called kha during a run; call kha after the run has finished");
+                    ErrorCode.INVALID_CALL,
+                    "an event listener in your Java code called kha during a run; call kha after the run has finished");
         }
     }
 

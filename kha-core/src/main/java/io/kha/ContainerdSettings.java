@@ -90,6 +90,7 @@ public final class ContainerdSettings {
 
     @Override
     public String toString() {
-        return "containerd with " + root.orElse("the default data directory") + " and the further runtimes " + runtimes.keySet();
+        return "containerd with " + root.orElse("the default data directory") + " and the further runtimes "
+                + runtimes.keySet();
     }
 }

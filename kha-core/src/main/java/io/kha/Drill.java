@@ -72,7 +72,8 @@ public final class Drill implements JsonDocument {
                     "the part " + HOST + " needs a way to switch a host off and on: call power(..)");
         }
         if (drill.parts.isEmpty()) {
-            throw new IllegalArgumentException(cluster.name() + " has no component that can fail over to a second host");
+            throw new IllegalArgumentException(
+                    cluster.name() + " has no component that can fail over to a second host");
         }
         return drill;
     }

@@ -67,7 +67,9 @@ final class LossText {
                             .allMatch(it -> !it.what().equals(what) || it.kind().equals(Loss.OBJECT));
             lines.add((many ? counted(Loss.OBJECT, where.size()) : String.join(", ", where)) + ": " + what);
             if (many) {
-                StepsText.wrapped(String.join(", ", new TreeSet<>(where)), "").lines().forEach(line -> lines.add("  " + line));
+                StepsText.wrapped(String.join(", ", new TreeSet<>(where)), "")
+                        .lines()
+                        .forEach(line -> lines.add("  " + line));
             }
         });
         return lines.isEmpty() ? "" : HighlightsText.labelled("Destroys:", lines);

@@ -59,7 +59,11 @@ public record Problem(Severity severity, String where, String what, String remed
 
     /** Throws an exception with the errors of a plan, if there are any. */
     static void requireNone(List<Diagnostic> found, boolean saved) {
-        var stale = Diagnostics.error(ErrorCode.STALE_PLAN, "plan", "the plan had errors when it was saved, and a saved plan keeps its errors even if their cause is gone", "plan again");
+        var stale = Diagnostics.error(
+                ErrorCode.STALE_PLAN,
+                "plan",
+                "the plan had errors when it was saved, and a saved plan keeps its errors even if their cause is gone",
+                "plan again");
         var errors = saved && Diagnostics.code(found).retryable() ? Lists.concat(List.of(stale), found) : found;
         if (!errors.isEmpty()) {
             var message = merged(Diagnostics.problems(errors)).stream()

@@ -40,7 +40,9 @@ final class ProblemsText {
 
     /** The number of blocks that {@link #errors} shows. */
     static int errorCount(Plan plan) {
-        return ProblemLayout.groups(Diagnostics.errors(plan.diagnostics()), plan.cluster().hosts()).size();
+        return ProblemLayout.groups(
+                        Diagnostics.errors(plan.diagnostics()), plan.cluster().hosts())
+                .size();
     }
 
     /** The root causes, with the number of steps that cannot be decided because of them. */
@@ -96,7 +98,11 @@ final class ProblemsText {
                 .toList();
         var hosts = plan.cluster().hosts();
         var names = hosts.stream().map(Host::name).collect(Collectors.toSet());
-        return Lists.grouped(warnings, it -> names.contains(it.where()) ? List.<Object>of(it.code()) : List.<Object>of(it.code(), it.remedy()))
+        return Lists.grouped(
+                        warnings,
+                        it -> names.contains(it.where())
+                                ? List.<Object>of(it.code())
+                                : List.<Object>of(it.code(), it.remedy()))
                 .values()
                 .stream()
                 .map(alike -> names.contains(alike.get(0).where()) ? ProblemLayout.all(alike, hosts) : together(alike))

@@ -31,7 +31,8 @@ public final class Revision implements JsonDocument {
      * Empty for the oldest revision in the history. Secrets are not compared.
      */
     public List<Highlight> edits() {
-        return new History(earlier).applied()
+        return new History(earlier)
+                .applied()
                 .or(() -> earlier.stream().findFirst())
                 .map(base -> List.copyOf(Edits.between(base.form(), entry.form())))
                 .orElse(List.of());

@@ -217,11 +217,14 @@ class InventoryTest {
 
     @Test
     void kubeProxyAndUpstreamDnsAreConverted() throws IOException {
-        var made = read("[masters]~m1~[all:vars]~kube_proxy_mode=ipvs~kube_proxy_strict_arp=true~upstream_dns_servers=['10.0.0.2', '10.0.0.3']")
-                .convert(DEFAULTS);
+        var made =
+                read("[masters]~m1~[all:vars]~kube_proxy_mode=ipvs~kube_proxy_strict_arp=true~upstream_dns_servers=['10.0.0.2', '10.0.0.3']")
+                        .convert(DEFAULTS);
         assertEquals(List.of(), made.warnings());
         assertEquals(List.of("10.0.0.2", "10.0.0.3"), made.cluster().dns().upstream());
-        assertEquals(Map.of("mode", "ipvs", "ipvs", Map.of("strictARP", true)), made.cluster().kubeadm().kubeProxy());
+        assertEquals(
+                Map.of("mode", "ipvs", "ipvs", Map.of("strictARP", true)),
+                made.cluster().kubeadm().kubeProxy());
         says(read("[masters]~m1 upstream_dns_servers=nowhere").convert(DEFAULTS).warnings(), "is not imported");
     }
 
@@ -300,7 +303,10 @@ class InventoryTest {
 
     @Test
     void aWrongFileGetsItsOwnRemedy() throws IOException {
-        says(assertThrows(InvalidClusterException.class, () -> Inventory.read(folder)), "inventory directory", "inventory.ini");
+        says(
+                assertThrows(InvalidClusterException.class, () -> Inventory.read(folder)),
+                "inventory directory",
+                "inventory.ini");
         var file = Files.writeString(folder.resolve("hosts"), "m1\n# Büro", StandardCharsets.ISO_8859_1);
         says(assertThrows(InvalidClusterException.class, () -> Inventory.read(file)), "line 2", "save the file as");
     }

@@ -48,7 +48,8 @@ class ManifestReadingTest {
     @Test
     void valuesThatHelmRefusesOrLosesAreRefused() {
         assertEquals(
-                "the chart's values are not a mapping", CHART.values("a: 1\n---\n[]").trouble());
+                "the chart's values are not a mapping",
+                CHART.values("a: 1\n---\n[]").trouble());
         var tagged = CHART.values("a: 1\nb: !hidden c").trouble();
         assertTrue(tagged.contains("line 2: a tag is unknown") && !tagged.contains("hidden"), tagged);
     }

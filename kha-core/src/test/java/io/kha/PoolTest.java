@@ -113,7 +113,9 @@ class PoolTest {
         var dotted = PLAIN.with(
                 c -> c.workers(Host.of("w1.example.org", "10.0.0.11")).pools(GPU));
         assertTrue(
-                dotted.warnings().toString().contains("w1 is read as an additional worker, not as the host w1.example.org"),
+                dotted.warnings()
+                        .toString()
+                        .contains("w1 is read as an additional worker, not as the host w1.example.org"),
                 dotted.warnings()::toString);
     }
 

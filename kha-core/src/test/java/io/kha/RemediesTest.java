@@ -135,7 +135,10 @@ class RemediesTest {
                 .warnings();
 
         assertEquals(
-                List.of("write maxPods", "write clusterDNS", "correct or remove the field, unless it was added after Kubernetes 1.37"),
+                List.of(
+                        "write maxPods",
+                        "write clusterDNS",
+                        "correct or remove the field, unless it was added after Kubernetes 1.37"),
                 warnings.stream().map(Problem::remedy).toList());
     }
 

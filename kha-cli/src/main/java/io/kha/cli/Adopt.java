@@ -61,7 +61,8 @@ final class Adopt extends HostsCommand {
         }
         people().println("Wrote " + file + ". Read it, then run kha plan.");
         if (!secrets.isEmpty()) { // a warning has told what they are
-            people().println("kha did not copy the secrets that the warnings name. Before you plan, put them into these files:");
+            people().println(
+                            "kha did not copy the secrets that the warnings name. Before you plan, put them into these files:");
             secrets.forEach(secret -> people().println("  " + secret));
         }
         return Main.DONE;

@@ -52,7 +52,8 @@ final class Apply extends ChangingCommand {
         if (saved != null && saved.toString().matches(".*\\.ya?ml")) {
             throw new KhaException(
                     ErrorCode.INVALID_CALL,
-                    "a saved plan was expected, not " + saved + ". For a definition, run `kha apply --file " + saved + "`");
+                    "a saved plan was expected, not " + saved + ". For a definition, run `kha apply --file " + saved
+                            + "`");
         }
     }
 

@@ -16,7 +16,10 @@ final class Approval {
             description = "Skip the prompt, unless the plan destroys something that --accept-loss does not cover.")
     private boolean yes;
 
-    @Option(names = "--confirm", paramLabel = "CLUSTER", description = "Skip the prompt even if data is destroyed. The value must be the cluster's name.")
+    @Option(
+            names = "--confirm",
+            paramLabel = "CLUSTER",
+            description = "Skip the prompt even if data is destroyed. The value must be the cluster's name.")
     private @Nullable String name;
 
     /** @throws KhaException without the approval */
@@ -44,8 +47,8 @@ final class Approval {
         if (name != null && !name.equals(cluster)) {
             throw new KhaException(
                     ErrorCode.INVALID_CALL,
-                    "Nothing was changed: --confirm names " + name + ", but the definition is for the cluster " + cluster
-                            + ".");
+                    "Nothing was changed: --confirm names " + name + ", but the definition is for the cluster "
+                            + cluster + ".");
         }
         if (name != null || (yes && !destroys)) {
             return;
@@ -62,8 +65,8 @@ final class Approval {
             terminal.err().println();
             throw new KhaException(
                     ErrorCode.CANCELLED,
-                    "\nNothing was changed, because nobody answered the confirmation prompt. To skip the prompt, add " + options
-                            + ".");
+                    "\nNothing was changed, because nobody answered the confirmation prompt. To skip the prompt, add "
+                            + options + ".");
         }
         if (!answer.strip().equals(destroys ? cluster : "yes")) {
             throw new KhaException(ErrorCode.CANCELLED, "Nothing was changed.");

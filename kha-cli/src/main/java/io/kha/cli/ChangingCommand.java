@@ -160,7 +160,8 @@ abstract class ChangingCommand extends ClusterCommand {
                 .filter(hosts::contains)
                 .distinct()
                 .toList();
-        var fewer = "; " + spared + " of the " + plan.changes() + " planned " + (spared == 1 ? "was" : "were") + " not needed";
+        var fewer = "; " + spared + " of the " + plan.changes() + " planned " + (spared == 1 ? "was" : "were")
+                + " not needed";
         var remaining = "\nThe plan left out " + String.join(", ", absent) + ". When "
                 + (absent.size() == 1 ? "the host is" : "the hosts are") + " back, run `kha plan` to see what remains.";
         return (spared > 0 ? fewer : "") + (absent.isEmpty() ? "" : remaining);

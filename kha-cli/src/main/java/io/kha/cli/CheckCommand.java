@@ -6,8 +6,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "check",
-        description =
-                "Runs preflight checks of ports, protocols, MTU and etcd disks. Needs no cluster yet.",
+        description = "Runs preflight checks of ports, protocols, MTU and etcd disks. Needs no cluster yet.",
         footer = {"%nExample:", "  kha check --user ubuntu"})
 final class CheckCommand extends ClusterCommand {
     @Override

@@ -31,8 +31,16 @@ import picocli.CommandLine.Spec;
 abstract class ClusterCommand extends HostsCommand {
     /** The options that select the cluster and the way to it, which a suggested command needs too. */
     private static final Set<String> CARRIED = Set.of(
-            "--file", "--simulated-in", "--user", "--key", "--ssh-config", "--inventory", "--known-hosts", "--pin",
-            "--no-handover", "--cache");
+            "--file",
+            "--simulated-in",
+            "--user",
+            "--key",
+            "--ssh-config",
+            "--inventory",
+            "--known-hosts",
+            "--pin",
+            "--no-handover",
+            "--cache");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -164,8 +172,8 @@ abstract class ClusterCommand extends HostsCommand {
         }
         var options = Objects.requireNonNull(spec).options().stream()
                 .filter(option -> CARRIED.contains(option.longestName()))
-                .flatMap(option ->
-                        option.originalStringValues().stream().flatMap(it -> option.typeInfo().isBoolean()
+                .flatMap(option -> option.originalStringValues().stream()
+                        .flatMap(it -> option.typeInfo().isBoolean()
                                 ? Stream.of(option.longestName()).filter(any -> Boolean.TRUE.equals(option.getValue()))
                                 : Stream.of(option.longestName(), it)));
         var command = Stream.concat(Stream.of(words), options)

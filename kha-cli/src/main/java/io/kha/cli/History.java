@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
 final class History extends HostsCommand {
 
     private static final int EDITS = 5;
+
     @Parameters(
             arity = "0..1",
             paramLabel = "MASTER",
@@ -56,7 +57,9 @@ final class History extends HostsCommand {
     int execute() throws IOException {
         var all = revisions();
         if (number == null) {
-            var lines = all.stream().map(it -> it + (it.equals(all.get(all.size() - 1)) ? "" : edits(it))).collect(Collectors.joining("\n"));
+            var lines = all.stream()
+                    .map(it -> it + (it.equals(all.get(all.size() - 1)) ? "" : edits(it)))
+                    .collect(Collectors.joining("\n"));
             verbatim(all.isEmpty() ? "There is no history. It begins with the next apply." : lines, all);
             return Main.DONE;
         }
@@ -105,11 +108,15 @@ final class History extends HostsCommand {
 
     static String needs(Revision revision, Terminal terminal) {
         var addons = revision.needs().keySet().stream().anyMatch(key -> key.startsWith("addons.install"));
-        var end = addons ? "If the files of an add-on are lost, move its name to addons.keep to keep it running.\n" : "";
+        var end =
+                addons ? "If the files of an add-on are lost, move its name to addons.keep to keep it running.\n" : "";
         return revision.needs().isEmpty()
                 ? ""
                 : revision.needs().entrySet().stream()
                         .map(need -> terminal.shown("  " + need.getKey() + ": " + need.getValue()) + "\n")
-                        .collect(Collectors.joining("", "The history does not store these files and secrets, so you have to supply them:\n", end));
+                        .collect(Collectors.joining(
+                                "",
+                                "The history does not store these files and secrets, so you have to supply them:\n",
+                                end));
     }
 }

@@ -43,7 +43,10 @@ final class Kubeconfig extends ClusterCommand {
         @Option(names = "--group", paramLabel = "NAME", description = "With --for, a Kubernetes group of the user.")
         private List<String> groups = new ArrayList<>();
 
-        @Option(names = "--hours", paramLabel = "N", description = "With --for, the hours until the certificate expires. Default: 24.")
+        @Option(
+                names = "--hours",
+                paramLabel = "N",
+                description = "With --for, the hours until the certificate expires. Default: 24.")
         private int hours = 24;
     }
 

@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 final class Log {
     @Option(
             names = {"-v", "--verbose"},
-            description = "Log each step and command, with its host and time, to standard error. Results then show the ids of steps and checks.")
+            description =
+                    "Log each step and command, with its host and time, to standard error. Results then show the ids of steps and checks.")
     boolean verbose;
 
     @Option(names = "--log", paramLabel = "FILE", description = "Append the verbose log to a file. Secrets are masked.")

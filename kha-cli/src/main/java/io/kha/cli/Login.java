@@ -45,10 +45,15 @@ final class Login {
     @Option(names = "--known-hosts", paramLabel = "FILE", description = "A known_hosts file. Default: OpenSSH's files.")
     private List<Path> knownHosts = new ArrayList<>();
 
-    @Option(names = "--pin", paramLabel = "ADDRESS=SHA256:..", description = "Accept only the host key with this fingerprint at this address.")
+    @Option(
+            names = "--pin",
+            paramLabel = "ADDRESS=SHA256:..",
+            description = "Accept only the host key with this fingerprint at this address.")
     private Map<String, String> pins = new LinkedHashMap<>();
 
-    @Option(names = "--no-handover", description = "Upload all binaries and images from this machine, instead of copying them between hosts.")
+    @Option(
+            names = "--no-handover",
+            description = "Upload all binaries and images from this machine, instead of copying them between hosts.")
     private boolean noHandover;
 
     Ssh ssh(Map<String, String> environment) {
@@ -82,7 +87,8 @@ final class Login {
 
     /** Reads the files of the logins and prints their warnings. No host is contacted. */
     void check(Cluster cluster, Terminal terminal) {
-        terminal.warn(Subcommand.coded(ErrorCode.INVALID_DEFINITION, ssh(terminal.environment()).check(cluster)));
+        terminal.warn(Subcommand.coded(
+                ErrorCode.INVALID_DEFINITION, ssh(terminal.environment()).check(cluster)));
     }
 
     private static Optional<String> value(Map<String, String> environment, String name) {

@@ -159,7 +159,8 @@ public final class Main {
         if (args.length == 0) {
             command.usage(command.getErr());
         } else if (Guesses.answer(command, args).isPresent()) {
-            command.getErr().println(terminal.shown(Guesses.answer(command, args).orElseThrow()));
+            command.getErr()
+                    .println(terminal.shown(Guesses.answer(command, args).orElseThrow()));
         } else {
             command.getErr().println(terminal.shown("error[" + ErrorCode.INVALID_CALL + "]: " + e.getMessage()));
             CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr());
@@ -194,7 +195,8 @@ public final class Main {
             return new KhaException(ErrorCode.INVALID_CALL, said);
         } else if (e instanceof OutOfMemoryError) {
             long heap = Runtime.getRuntime().maxMemory() >> 20;
-            var more = "run the command again with a larger heap, for example KHA_JAVA_OPTS=-Xmx" + (heap / 512 + 1) + "g";
+            var more =
+                    "run the command again with a larger heap, for example KHA_JAVA_OPTS=-Xmx" + (heap / 512 + 1) + "g";
             return new KhaException(
                     ErrorCode.UNKNOWN,
                     "kha has run out of memory (" + said + ") with a heap of " + heap + " MiB: " + more);

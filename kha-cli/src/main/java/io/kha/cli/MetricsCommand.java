@@ -16,7 +16,10 @@ import picocli.CommandLine.Option;
         description = "Prints the status, findings and drift as Prometheus metrics.",
         footer = {"%nExample:", "  kha metrics --out /var/lib/prometheus/node-exporter/kha-prod.prom"})
 final class MetricsCommand extends ClusterCommand {
-    @Option(names = "--out", paramLabel = "FILE", description = "Write the metrics to this file, replacing it atomically.")
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "Write the metrics to this file, replacing it atomically.")
     private @Nullable Path out;
 
     @Option(names = "--no-plan", description = "Skip the drift metrics. They need a plan, which may download binaries.")

@@ -70,7 +70,9 @@ final class PlanCommand extends ClusterCommand {
             var arguments = out != null
                     ? Stream.of(out.toString())
                     : Stream.of(absent.names()).flatMap(host -> Stream.of("--absent", host));
-            next("make these changes", Stream.concat(Stream.of("apply"), arguments).toArray(String[]::new));
+            next(
+                    "make these changes",
+                    Stream.concat(Stream.of("apply"), arguments).toArray(String[]::new));
         }
         return plan.isUpToDate() && stages.size() == 1 ? Main.DONE : Main.DIFFERS;
     }

@@ -29,14 +29,17 @@ final class Rotate extends ChangingCommand {
     @Parameters(
             index = "1..*",
             paramLabel = "KEY",
-            description = "What to rotate, named in the first stage: cluster-ca, front-proxy-ca, etcd-ca, service-accounts.")
+            description =
+                    "What to rotate, named in the first stage: cluster-ca, front-proxy-ca, etcd-ca, service-accounts.")
     private List<String> keys = new ArrayList<>();
 
     @Override
     void suggestNext(Plan applied) {
         switch (named(stage, Rotation.values())) {
-            case TRUST_BOTH -> next("once clients outside the cluster trust both the old and the new keys", "rotate", "issue-new");
-            case ISSUE_NEW -> next("once clients outside the cluster have new kubeconfigs and tokens", "rotate", "distrust-old");
+            case TRUST_BOTH ->
+                next("once clients outside the cluster trust both the old and the new keys", "rotate", "issue-new");
+            case ISSUE_NEW ->
+                next("once clients outside the cluster have new kubeconfigs and tokens", "rotate", "distrust-old");
             case DISTRUST_OLD -> next("take a backup that has the new keys", "backup", "FILE");
         }
     }

@@ -47,7 +47,8 @@ final class Simulate extends Subcommand {
         if (!Files.isDirectory(folder)) {
             throw new KhaException(
                     ErrorCode.NOT_FOUND,
-                    "there are no simulated hosts in " + folder + ": check the directory's name, or run kha apply first");
+                    "there are no simulated hosts in " + folder
+                            + ": check the directory's name, or run kha apply first");
         }
         var cluster = definition();
         try (var fleet = SimulatedFleet.keptIn(folder, cluster)) {

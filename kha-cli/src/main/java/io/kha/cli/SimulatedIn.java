@@ -10,7 +10,8 @@ final class SimulatedIn {
     @Option(
             names = "--simulated-in",
             paramLabel = "DIR",
-            description = "Use simulated hosts that are saved in this directory between commands. Default: $KHA_SIMULATED.")
+            description =
+                    "Use simulated hosts that are saved in this directory between commands. Default: $KHA_SIMULATED.")
     private @Nullable Path given;
 
     boolean isGiven() {

@@ -25,7 +25,8 @@ final class Snapshots extends ClusterCommand {
                 .findFirst()
                 .orElseThrow(() -> new KhaException(
                         ErrorCode.NOT_FOUND,
-                        "no reachable host has the snapshot " + snapshot + ". To list the snapshots, run `kha snapshots`"));
+                        "no reachable host has the snapshot " + snapshot
+                                + ". To list the snapshots, run `kha snapshots`"));
     }
 
     @Override

@@ -24,7 +24,8 @@ abstract class Subcommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "The definition (default: cluster.yaml). Each further file is an overlay on the earlier ones.")
+            description =
+                    "The definition (default: cluster.yaml). Each further file is an overlay on the earlier ones.")
     private Path[] files = {Path.of("cluster.yaml")};
 
     private @Nullable Terminal terminal;
@@ -62,7 +63,8 @@ abstract class Subcommand implements Callable<Integer> {
             if (Files.notExists(file)) {
                 throw new KhaException(
                         ErrorCode.LOCAL_IO,
-                        "no such file: " + file + ". To create a definition, run `kha init`. To use another file, add --file."
+                        "no such file: " + file
+                                + ". To create a definition, run `kha init`. To use another file, add --file."
                                 + " To recover a lost definition from the cluster, run `kha adopt MASTER`."
                                 + " To list the cluster's last applies, run `kha history MASTER`");
             }

@@ -25,15 +25,14 @@ import picocli.CommandLine.Option;
             "  kha validate --untrusted pr -f pr/cluster.yaml"
         })
 final class Validate extends Subcommand {
-    @Option(
-            names = "--print",
-            description = "Print the merged definition, without secrets, instead of the warnings.")
+    @Option(names = "--print", description = "Print the merged definition, without secrets, instead of the warnings.")
     private boolean print;
 
     @Option(
             names = "--untrusted",
             paramLabel = "DIR",
-            description = "For an untrusted pull request: read no files outside this directory, no environment variables and no SSH credentials.")
+            description =
+                    "For an untrusted pull request: read no files outside this directory, no environment variables and no SSH credentials.")
     private @Nullable Path untrusted;
 
     @Option(

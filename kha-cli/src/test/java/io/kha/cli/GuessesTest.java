@@ -37,7 +37,9 @@ class GuessesTest {
                             .anyMatch(it -> it.getCommandSpec().optionsMap().containsKey(option)),
                     option);
         }
-        kha.getSubcommands().keySet().forEach(name -> assertFalse(Guesses.table().containsKey(name), name));
+        kha.getSubcommands()
+                .keySet()
+                .forEach(name -> assertFalse(Guesses.table().containsKey(name), name));
     }
 
     @Test

@@ -27,13 +27,25 @@ final class KeysPage {
 
     private static final List<Shared> SHARED = List.of(
             new Shared("host", "masters", "A host is written as its address alone, or as a mapping with these keys."),
-            new Shared("source", "downloads.password", "Where kha reads a secret or a document from, such as `{env: PASSWORD}`."),
+            new Shared(
+                    "source",
+                    "downloads.password",
+                    "Where kha reads a secret or a document from, such as `{env: PASSWORD}`."),
             new Shared("chart", "network.chart", "A release of a Helm chart."),
             new Shared("manifests", "addons.install", "An add-on of plain Kubernetes objects."),
             new Shared("file", "system.files", "A file that kha writes on hosts."),
-            new Shared("volume", "kubeadm.extraVolumes.apiserver", "A file or directory of the masters that is mounted into a static pod."),
-            new Shared("proxy", "system.proxy", "An HTTP proxy is written as its URL alone, or as a mapping with these keys."),
-            new Shared("gate", "maintenance.beforeDrain", "A gate is your own check that must pass before kha drains a node, or after the node is back in service."));
+            new Shared(
+                    "volume",
+                    "kubeadm.extraVolumes.apiserver",
+                    "A file or directory of the masters that is mounted into a static pod."),
+            new Shared(
+                    "proxy",
+                    "system.proxy",
+                    "An HTTP proxy is written as its URL alone, or as a mapping with these keys."),
+            new Shared(
+                    "gate",
+                    "maintenance.beforeDrain",
+                    "A gate is your own check that must pass before kha drains a node, or after the node is back in service."));
 
     private final JsonNode schema;
     private final Map<JsonNode, Shared> sharedByKeys = new HashMap<>();
@@ -74,7 +86,8 @@ final class KeysPage {
 
     private String section(String heading, String introduction, String prefix, List<JsonNode> forms) {
         var choice = forms.size() > 1
-                ? " Choose the form with one of the keys " + or(forms.stream().map(form -> "`" + firstKey(form) + "`")) + "."
+                ? " Choose the form with one of the keys " + or(forms.stream().map(form -> "`" + firstKey(form) + "`"))
+                        + "."
                 : "";
         return "\n" + heading + "\n\n" + Markdown.escaped(introduction) + choice + "\n" + table(rows(prefix, forms));
     }

@@ -629,7 +629,8 @@ class MainTest {
     /** Leaves a row of 100 by 30 for the prompt. */
     private static void fits(String screen, String mainFact) {
         assertTrue(screen.lines().limit(2).anyMatch(line -> line.contains(mainFact)), screen);
-        assertTrue(screen.lines().mapToInt(line -> 1 + (line.length() - 1) / 100).sum() < 30, screen);
+        assertTrue(
+                screen.lines().mapToInt(line -> 1 + (line.length() - 1) / 100).sum() < 30, screen);
     }
 
     @Test
@@ -688,8 +689,7 @@ class MainTest {
     @Test
     void aDefinitionsProblemsNameOptions() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER + "user: ubuntu\nworkers: [ubuntu@10.0.0.12]");
-        kha(1, "plan")
-                .says("use ssh.user", "give the user as\n          ssh: {user: NAME}");
+        kha(1, "plan").says("use ssh.user", "give the user as\n          ssh: {user: NAME}");
     }
 
     @Test
@@ -706,7 +706,8 @@ class MainTest {
                 system: {files: {/etc/a: {secret: {env: PATH}}}}
                 """);
         kha(1, validate).says("error[not-allowed]", ": downloads.mirror\n");
-        kha(0, validate + " --allow downloads.mirror").says(": ssh.config\n", "the key is ignored", "is not available here");
+        kha(0, validate + " --allow downloads.mirror")
+                .says(": ssh.config\n", "the key is ignored", "is not available here");
         kha(1, validate + " --allow ssh.config").says("not among the keys");
         kha(1, validate + " --print").says("without --untrusted");
     }

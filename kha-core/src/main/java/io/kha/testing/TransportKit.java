@@ -84,7 +84,10 @@ public final class TransportKit {
         var look = new Read.Command(script("look"), LIMIT);
         var state = ((CommandAnswer) read(first, look)).out().strip();
         if (state.equals("held")) {
-            throw new TransportException(Kind.HELD, host.name(), "another kha run holds the lock on this host: try again when that run has finished");
+            throw new TransportException(
+                    Kind.HELD,
+                    host.name(),
+                    "another kha run holds the lock on this host: try again when that run has finished");
         }
         Work cleanup = () -> clean(state.equals("bare") ? "clean-bare" : "clean");
         try {

@@ -60,7 +60,8 @@ public final class CommandTransport implements Transport {
     /** Without a client, the appended shell would run on this machine. */
     private static List<String> arguments(Host host, @Nullable List<String> given) {
         if (given == null || given.isEmpty() || given.stream().anyMatch(Objects::isNull)) {
-            var why = "the function given to CommandTransport returned no usable command: make it return a command and its arguments, such as [ssh, HOST], with no null";
+            var why =
+                    "the function given to CommandTransport returned no usable command: make it return a command and its arguments, such as [ssh, HOST], with no null";
             throw new TransportException(Kind.REFUSED, host.name(), why);
         }
         return given;

@@ -50,10 +50,16 @@ class ChangedDefinitionTest {
         var lab = Lab.built();
         try (var kha = lab.kha()) {
             var plan = kha.plan(lab.cluster.with(c -> c.kubernetes("1.35.1")));
-            var lines =
-                    plan.diff().lines().filter(line -> line.matches("(error|warning)\\[.*")).toList();
+            var lines = plan.diff()
+                    .lines()
+                    .filter(line -> line.matches("(error|warning)\\[.*"))
+                    .toList();
             assertEquals(1, lines.size(), plan.diff());
-            assertTrue(lines.get(0).matches("error.*: the node has Kubernetes 1.36.2, not 1.35.1, and kha cannot downgrade it"), lines.get(0));
+            assertTrue(
+                    lines.get(0)
+                            .matches(
+                                    "error.*: the node has Kubernetes 1.36.2, not 1.35.1, and kha cannot downgrade it"),
+                    lines.get(0));
             assertTrue(plan.diff().contains("--> ip-10-0-0-1, ip-10-0-0-2, ip-10-0-0-3, ip-10-0-0-11\n"), plan::diff);
         }
     }

@@ -42,7 +42,9 @@ class ChangedMembersTest {
         var wayOut = "a host cannot give up only one of its roles";
         var noMaster =
                 defined(c -> c.masters("10.0.0.1", "10.0.0.2").etcd(Etcd.external("10.0.0.1", "10.0.0.2", "10.0.0.3")));
-        says("only as etcd members: ip-10-0-0-3: keep the role, because " + wayOut, noMaster.plan().errors());
+        says(
+                "only as etcd members: ip-10-0-0-3: keep the role, because " + wayOut,
+                noMaster.plan().errors());
         lab = defined(c -> c.etcd(Etcd.external("10.0.0.1", "10.0.0.2", "10.0.0.11")));
         says(wayOut, lab.plan().errors());
 

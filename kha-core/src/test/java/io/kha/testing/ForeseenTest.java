@@ -140,8 +140,9 @@ class ForeseenTest {
 
         host.write(config, host.text(config).replace("pause:3.10.1", "pause:3.10"));
         assertEquals(
-                List.of("WARNING " + MASTER + ": containerd starts every pod with the image registry.k8s.io/pause:3.10,"
-                        + " but the archives have registry.k8s.io/pause:3.10.1. No pod starts unless the host can pull that image"),
+                List.of(
+                        "WARNING " + MASTER + ": containerd starts every pod with the image registry.k8s.io/pause:3.10,"
+                                + " but the archives have registry.k8s.io/pause:3.10.1. No pod starts unless the host can pull that image"),
                 said(lab.plan().problems(), "every pod"));
 
         var older = archive(folder.resolve("older.tar"), "registry.k8s.io/pause:3.10");

@@ -51,7 +51,8 @@ class FullEtcdTest extends OnTheLab {
                 IntStream.range(0, 100).anyMatch(i -> write.apply(i).out().contains(EXCEEDED)),
                 "etcd does not become full");
         var findings = kha.verify(small).findings().toString();
-        assertTrue(findings.contains("alarm NOSPACE") && findings.contains("apply a plan, which compacts etcd"), findings);
+        assertTrue(
+                findings.contains("alarm NOSPACE") && findings.contains("apply a plan, which compacts etcd"), findings);
     }
 
     @Test

@@ -322,7 +322,8 @@ class AnyBackupTest {
                         .remedy(),
                 "1.33.5");
         var needless = kha.restore(cluster.with(c -> c.kubernetes(OLD)), backup).problems().stream()
-                .filter(it -> it.what().contains("only because their Kubernetes patch version differs from the backup's"));
+                .filter(it ->
+                        it.what().contains("only because their Kubernetes patch version differs from the backup's"));
         says(needless.map(Problem::remedy).toList(), "1.33.5");
         restores(kha.restore(cluster, backup), "");
         isAsDefined(false);

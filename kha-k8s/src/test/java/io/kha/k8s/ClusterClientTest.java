@@ -46,7 +46,9 @@ class ClusterClientTest {
             try (var client = ClusterClient.through(ssh, Examples.ha(), new Access(server.kubeconfig()))) {
                 var e = assertThrows(IOException.class, () -> get(client, "/version"));
                 assertTrue(
-                        String.valueOf(e.getMessage()).startsWith("the Kubernetes API cannot be reached through any master: "), "" + e);
+                        String.valueOf(e.getMessage())
+                                .startsWith("the Kubernetes API cannot be reached through any master: "),
+                        "" + e);
 
                 host.route(ApiServer.VIP + ":8443", server.port());
                 assertEquals(200, get(client, "/version"));

@@ -94,7 +94,8 @@ final class CrossingWitness implements Observer {
         served = site.serves();
         operation = words.get(0) + " on " + host;
         switch (words.get(0)) {
-            case "drain" -> require(said("drain", words.get(1)) || hasNoNode(words.get(1)), words.get(1) + " was drained");
+            case "drain" ->
+                require(said("drain", words.get(1)) || hasNoNode(words.get(1)), words.get(1) + " was drained");
             case "reset" -> require(said("wipe", host.name()), host + " was wiped");
             default -> {}
         }

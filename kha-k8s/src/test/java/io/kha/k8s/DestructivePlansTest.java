@@ -133,7 +133,8 @@ class DestructivePlansTest {
                 ": the host is wiped: the cluster's keys, files and pods on it are deleted, including etcd's data in /var/lib/etcd";
         for (var text : List.of(plan.summary(), plan.diff())) {
             assertTrue(
-                    text.contains("\nDestroys: m2" + wiped + "\n          m3" + wiped + " and the snapshots in /var/lib/kha/backups\n"),
+                    text.contains("\nDestroys: m2" + wiped + "\n          m3" + wiped
+                            + " and the snapshots in /var/lib/kha/backups\n"),
                     text);
         }
         assertTrue(

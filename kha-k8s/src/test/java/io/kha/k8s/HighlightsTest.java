@@ -248,7 +248,9 @@ class HighlightsTest {
         apply(BUILT + FLAG + "dns: {replicas: 3}");
         assertEquals(
                 List.of("[dns: + replicas=3]", "[apiserver: + event-ttl=2h]", "[]"),
-                kha.history(defined(BUILT)).stream().map(it -> it.edits().toString()).toList());
+                kha.history(defined(BUILT)).stream()
+                        .map(it -> it.edits().toString())
+                        .toList());
         begins(plan(BUILT), """
                 Changed:  dns: - replicas=3 (back to its default)
                           apiserver: - event-ttl=2h (back to its default)
@@ -334,7 +336,9 @@ class HighlightsTest {
             var build = own.plan(cluster);
             fits(build, "Purpose:  builds a new cluster");
             hosts.failAt(
-                    point -> point.host().equals("ip-10-0-0-22") && point.op() instanceof Op.Exec exec && exec.describe().contains("kubeadm join"),
+                    point -> point.host().equals("ip-10-0-0-22")
+                            && point.op() instanceof Op.Exec exec
+                            && exec.describe().contains("kubeadm join"),
                     Fault.exit(1, "no"));
             assertTrue(own.apply(build) instanceof Outcome.Failed);
             var resumed = own.plan(cluster);

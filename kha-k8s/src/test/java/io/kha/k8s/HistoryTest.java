@@ -295,7 +295,8 @@ class HistoryTest extends WithSeededHosts {
         kha.apply(kha.plan(cluster.with(c -> c.system(s -> s.file("/etc/own.key", key)))))
                 .orThrow();
         var refused = assertThrows(KhaException.class, () -> kha.adopt(m1));
-        assertTrue(refused.getMessage().contains("get that definition from the cluster's history"), refused::getMessage);
+        assertTrue(
+                refused.getMessage().contains("get that definition from the cluster's history"), refused::getMessage);
     }
 
     @Test

@@ -379,7 +379,10 @@ class KeptClusterTest {
                 .programs(cluster.programs())));
         refuses(kha.plan(cluster), "add the endpoint and apply, then add the masters");
         become(cluster.with(c -> c.masters(masters.get(0))));
-        assertTrue(become(cluster).problems().toString().contains("the API is unavailable while the only apiserver restarts"));
+        assertTrue(become(cluster)
+                .problems()
+                .toString()
+                .contains("the API is unavailable while the only apiserver restarts"));
     }
 
     @SlowAfterFirstCase

@@ -134,7 +134,9 @@ class ManifestLossesTest {
     void overwritingSomebodysSecretIsALoss_andItIsGivenBack() {
         send("POST", CORE + "secrets", "{kind: Secret, metadata: {name: app}, data: {password: cmVhbA==}}");
         var taking = apply(SECRET.formatted("password: changeme, extra: more"));
-        says(taking.diff(), "Secret app was not managed by kha and is taken over, and overwrites 1 key that somebody else");
+        says(
+                taking.diff(),
+                "Secret app was not managed by kha and is taken over, and overwrites 1 key that somebody else");
         assertEquals(List.of("object-data default/Secret/app"), lost(taking));
 
         assertEquals(List.of("object-data default/Secret/app"), lost(Converged.to(kha, PLAIN)));
@@ -173,7 +175,9 @@ class ManifestLossesTest {
         noted("app ConfigMap " + COREFILE);
         var before = data(COREFILE);
         var plan = Converged.to(kha, PLAIN);
-        says(plan.diff(), "because they existed before kha managed them or belong to Helm: ConfigMap kube-system/coredns");
+        says(
+                plan.diff(),
+                "because they existed before kha managed them or belong to Helm: ConfigMap kube-system/coredns");
         assertEquals(List.of(), lost(plan));
         assertEquals(before, data(COREFILE));
     }

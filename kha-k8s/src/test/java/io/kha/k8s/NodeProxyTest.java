@@ -112,7 +112,9 @@ class NodeProxyTest {
             kha.apply(kha.plan(grown, WORKER.name())).orThrow();
             var moved = ONE.with(
                     c -> c.masters(List.of(HOSTS.get(1), HOSTS.get(2), SPARE)).leaving(List.of(HOSTS.get(0))));
-            refused(kha.plan(moved, WORKER.name()), "its API proxy lists only the masters 10.0.0.1, which are all being removed");
+            refused(
+                    kha.plan(moved, WORKER.name()),
+                    "its API proxy lists only the masters 10.0.0.1, which are all being removed");
             fleet.heal(worker);
             assertEquals(List.of("endpoint/proxy"), findings(kha, grown));
 

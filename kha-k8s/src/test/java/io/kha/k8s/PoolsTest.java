@@ -146,7 +146,9 @@ class PoolsTest {
                 labels(GPU).has("node-role.kubernetes.io/gpu") || labels(MASTER).has("tier"));
 
         var changed = relabelled.taints("gpu=no:NoSchedule", "off:NoExecute").kubelet(Map.of("maxPods", 40));
-        says(Converged.to(kha, cluster.with(c -> c.pools(changed))).problems(), "off:NoExecute immediately evicts all pods");
+        says(
+                Converged.to(kha, cluster.with(c -> c.pools(changed))).problems(),
+                "off:NoExecute immediately evicts all pods");
         assertEquals(Set.of("gpu=no:NoSchedule", "off:NoExecute", "foreign:NoSchedule"), taints(GPU));
         assertEquals(40, maxPods(GPU));
 

@@ -179,7 +179,9 @@ class SentContainerdTest extends WithSnapshots {
 
         var plan = kha.plan(cluster);
         assertTrue(plan.isUpToDate());
-        says("runc 1.4.3 from an earlier version of kha stays installed, although kha now defaults to 1.5.3", plan.problems());
+        says(
+                "runc 1.4.3 from an earlier version of kha stays installed, although kha now defaults to 1.5.3",
+                plan.problems());
         assertEquals(List.of(), kha.verify(cluster).findings());
         cluster = sixLines("1.34.3", 2);
         assertEquals(List.of(2), hostsOf(kha.plan(cluster), "runtime/programs"));

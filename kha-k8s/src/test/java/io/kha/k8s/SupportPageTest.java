@@ -262,8 +262,7 @@ class SupportPageTest {
                         "1\\.23",
                         b -> b.dualStack(DualStack.of("fd00:10:244::/56", "fd00:10:96::/112")
                                 .address(name(), "fd00::1")));
-            case "node pools" ->
-                defining("1\\.15", b -> b.pools(Pool.masters().labels(Map.of("tier", "a"))));
+            case "node pools" -> defining("1\\.15", b -> b.pools(Pool.masters().labels(Map.of("tier", "a"))));
             case "masters that run pods" -> defining("1\\.15", b -> b.mastersRunPods(true));
             case "Helm charts", "a private chart repository" ->
                 defining(
@@ -310,10 +309,13 @@ class SupportPageTest {
             case "kubelets' serving certificates" ->
                 defining("1\\.15", b -> b.pki(p -> p.kubeletServingCertificates(true)));
             case "scheduled etcd snapshots" ->
-                defining("cannot schedule snapshots", b -> b.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
+                defining(
+                        "cannot schedule snapshots",
+                        b -> b.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
             case "Kubernetes from apt or dnf packages" -> defining("own packages lack", b -> b.programs(PACKAGES));
             case "downloads" -> defining("1\\.24", b -> b.downloads(d -> d));
-            case "an air-gapped bundle" -> defining("1\\.24", b -> b.downloads(d -> d.bundle(folder.resolve("bundle"))));
+            case "an air-gapped bundle" ->
+                defining("1\\.24", b -> b.downloads(d -> d.bundle(folder.resolve("bundle"))));
             default -> throw new AssertionError("this test cannot ask for \"" + row + "\": add a case for that row");
         };
     }

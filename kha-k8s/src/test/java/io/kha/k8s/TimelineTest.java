@@ -51,7 +51,12 @@ class TimelineTest {
         assertEquals("ip-10-0-0-1 kubeadm/init", before(events, "ip-10-0-0-11", "kubeadm/join"));
         var page = timeline.toHtml();
         for (var part : List.of(
-                "Apply to prod", "on 2 hosts and the API", ">ip-10-0-0-11<", "<td>kubeadm/init</td>", "class=\"chain\"", "class=\"rest\"")) {
+                "Apply to prod",
+                "on 2 hosts and the API",
+                ">ip-10-0-0-11<",
+                "<td>kubeadm/init</td>",
+                "class=\"chain\"",
+                "class=\"rest\"")) {
             assertTrue(page.contains(part), () -> part + "\n" + page);
         }
         assertFalse(page.contains("class=\"bad\""), page);

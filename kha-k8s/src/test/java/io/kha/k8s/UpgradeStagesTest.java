@@ -224,7 +224,9 @@ class UpgradeStagesTest {
     void aClusterGoesBackByAPatchRelease(String layout) {
         build(layout, "1.32.3");
         says(kha.plan(at("1.31.9")).errors(), "the only way to downgrade");
-        says(kha.plan(at("1.32.2")).summary(), "a downgrade\n  --> kubernetes\n  the cluster runs 1.32.3, and the definition has 1.32.2");
+        says(
+                kha.plan(at("1.32.2")).summary(),
+                "a downgrade\n  --> kubernetes\n  the cluster runs 1.32.3, and the definition has 1.32.2");
         assertFalse(kha.plan(at("1.32.4")).summary().contains("downgrade"));
         assertEquals(List.of("1.32.2 [m1, w1, w2]"), reach(at("1.32.2")));
     }

@@ -166,7 +166,8 @@ final class Dial {
             return new TransportException(
                     Kind.REFUSED,
                     host.name(),
-                    "sshd offers no algorithm that kha supports. kha does not support algorithms that are known to be weak. " + message
+                    "sshd offers no algorithm that kha supports. kha does not support algorithms that are known to be weak. "
+                            + message
                             + " (the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config)",
                     e);
         }

@@ -132,9 +132,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                     .orElse(null);
             if (place != null) {
                 String flaw = flaw(certificate);
-                return flaw == null
-                        ? null
-                        : "the host certificate, signed by the CA in " + place + ", " + flaw + ".";
+                return flaw == null ? null : "the host certificate, signed by the CA in " + place + ", " + flaw + ".";
             }
         }
         List<KnownHosts.Line> lines = lines(KnownHosts.Mark.KEY);

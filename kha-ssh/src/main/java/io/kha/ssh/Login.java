@@ -77,7 +77,8 @@ final class Login {
             return new TransportException(
                     Kind.UNREACHABLE,
                     host.name(),
-                    host.address() + " port " + host.port() + ": the connection broke during SSH authentication: " + message,
+                    host.address() + " port " + host.port() + ": the connection broke during SSH authentication: "
+                            + message,
                     e);
         }
         var takes = client.getUserAuth().getAllowedMethods();

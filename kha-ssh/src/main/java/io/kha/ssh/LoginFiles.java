@@ -45,8 +45,8 @@ final class LoginFiles {
     }
 
     private void check(Settings login) {
-        login.unusedLine.ifPresent(
-                line -> problems.add(Problem.warning(WHERE, line, "ignore this warning if the line is meant for other hosts")));
+        login.unusedLine.ifPresent(line ->
+                problems.add(Problem.warning(WHERE, line, "ignore this warning if the line is meant for other hosts")));
         for (var key : login.keys) {
             try {
                 if (key.required() && seen.add(key) && (login.agent == null || key.half() == null)) {
@@ -54,7 +54,10 @@ final class LoginFiles {
                 }
             } catch (KeyFile.UnusableException e) {
                 if (key.file() != null && Files.notExists(key.file())) { // whoever only checks needs no secret
-                    problems.add(Problem.warning(WHERE, String.valueOf(e.getMessage()), "provide the key file before kha connects to the hosts"));
+                    problems.add(Problem.warning(
+                            WHERE,
+                            String.valueOf(e.getMessage()),
+                            "provide the key file before kha connects to the hosts"));
                 } else {
                     error(e);
                 }

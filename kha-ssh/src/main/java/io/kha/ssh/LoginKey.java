@@ -44,7 +44,9 @@ record LoginKey(@Nullable Path file, Secret itself, boolean required) {
             throw unreadable("the user who runs kha may not read the file");
         } catch (IOException e) {
             throw unreadable(
-                    Files.isDirectory(file) ? "the path is a directory, not a key file" : String.valueOf(e.getMessage()));
+                    Files.isDirectory(file)
+                            ? "the path is a directory, not a key file"
+                            : String.valueOf(e.getMessage()));
         }
     }
 

@@ -115,8 +115,8 @@ public final class Ssh implements Transport {
     public Ssh forHost(String host, Ssh login) {
         var address = Address.parse(host);
         if (address.port() != 0) {
-            throw new IllegalArgumentException(
-                    "a host without a port was expected, not '" + host + "': set the port in the SSH settings, with port(..)");
+            throw new IllegalArgumentException("a host without a port was expected, not '" + host
+                    + "': set the port in the SSH settings, with port(..)");
         }
         return with(s -> s.hosts = Settings.with(s.hosts, address.name(), Objects.requireNonNull(login, "login")));
     }

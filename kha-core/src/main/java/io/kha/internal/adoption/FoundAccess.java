@@ -43,7 +43,8 @@ public final class FoundAccess {
         if (proxy.isEmpty() && master.get(PROXY).exists()) {
             warnings.accept(Problem.warning(
                     master.host().name(),
-                    PROXY.path() + " differs from what kha writes, so the definition has no proxy and an apply removes the file",
+                    PROXY.path()
+                            + " differs from what kha writes, so the definition has no proxy and an apply removes the file",
                     "add system.proxy to the definition"));
         }
         var passwords = new ArrayList<String>();

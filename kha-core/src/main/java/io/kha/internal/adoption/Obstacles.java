@@ -70,9 +70,10 @@ public final class Obstacles {
                     && !PkiFiles.leadsTo(master.seen().get(NodeFiles.USUAL_FOLDER), folder)) {
                 all.add(Problem.error(
                         host.name(),
-                        "the certificates are in " + folder + ", and " + PkiFiles.USUAL + " is not a symlink to that directory",
-                        "on every node, move away whatever is at the symlink's path, and run `ln -s " + folder + " " + PkiFiles.USUAL
-                                + "`"));
+                        "the certificates are in " + folder + ", and " + PkiFiles.USUAL
+                                + " is not a symlink to that directory",
+                        "on every node, move away whatever is at the symlink's path, and run `ln -s " + folder + " "
+                                + PkiFiles.USUAL + "`"));
             }
             var servers = List.of(master.apiserver("etcd-servers").split(","));
             if (!found.etcdEndpoints().isEmpty() && !Set.copyOf(servers).equals(Set.copyOf(found.etcdEndpoints()))) {
@@ -102,7 +103,8 @@ public final class Obstacles {
                         .distinct()
                         .count()
                 > 1) {
-            all.add(Problem.error("masters", "the apiservers have different ports", "give all apiservers the same --secure-port"));
+            all.add(Problem.error(
+                    "masters", "the apiservers have different ports", "give all apiservers the same --secure-port"));
         }
         return all;
     }

@@ -108,7 +108,8 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
                             content.where(),
                             "kha guessed that the group " + group + " has the " + role
                                     + ". The group's name is generic, and its hosts are: " + names(members(group)),
-                            "check that these are the right hosts; or name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)));
+                            "check that these are the right hosts; or name the groups: "
+                                    + Remedy.INVENTORY_GROUPS.in(wording)));
                 }
             }
         }

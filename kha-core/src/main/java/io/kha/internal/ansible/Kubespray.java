@@ -34,7 +34,18 @@ public final class Kubespray {
 
     /** Of two that do not fit each other, the earlier one is left out. */
     public static final List<String> VARIABLES = Lists.concat(
-            DUAL_STACK, List.of(UPSTREAM, STRICT_ARP, PROXY_MODE, "calico_version", "cilium_version", PLUGIN, PREFIX, PODS, SERVICES, VERSION));
+            DUAL_STACK,
+            List.of(
+                    UPSTREAM,
+                    STRICT_ARP,
+                    PROXY_MODE,
+                    "calico_version",
+                    "cilium_version",
+                    PLUGIN,
+                    PREFIX,
+                    PODS,
+                    SERVICES,
+                    VERSION));
 
     private final Map<String, String> taken = new LinkedHashMap<>();
     private final List<Problem> warnings = new ArrayList<>();
@@ -56,14 +67,20 @@ public final class Kubespray {
             }
         }
         if (!taken.getOrDefault(PROXY_MODE, "iptables").matches("iptables|ipvs|nftables")) {
-            leaveOut(PROXY_MODE, "kube-proxy has no such mode", "set the mode under kubeadm.kubeProxy in the definition");
+            leaveOut(
+                    PROXY_MODE,
+                    "kube-proxy has no such mode",
+                    "set the mode under kubeadm.kubeProxy in the definition");
         }
         var plugin = taken.getOrDefault(PLUGIN, "none");
         Stream.of(NetworkChart.values())
                 .filter(other -> !other.toString().equals(plugin))
                 .forEach(other -> taken.remove(other + "_version"));
         if (!plugin.matches("flannel|calico|cilium|cni|none")) {
-            leaveOut(PLUGIN, "kha has no built-in support for this CNI plugin", "set network.manifest or network.chart in the definition");
+            leaveOut(
+                    PLUGIN,
+                    "kha has no built-in support for this CNI plugin",
+                    "set network.manifest or network.chart in the definition");
         }
     }
 

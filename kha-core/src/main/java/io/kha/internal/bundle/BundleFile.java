@@ -186,7 +186,8 @@ public final class BundleFile implements AutoCloseable {
     }
 
     private static KhaException damaged(Path path, String how) {
-        return ErrorCode.INVALID_FILE.exception("the bundle " + path + " is truncated or damaged, " + how + ": " + AGAIN);
+        return ErrorCode.INVALID_FILE.exception(
+                "the bundle " + path + " is truncated or damaged, " + how + ": " + AGAIN);
     }
 
     private static KhaException unreadable(Path path, IOException e) {

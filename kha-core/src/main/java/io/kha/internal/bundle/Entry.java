@@ -58,6 +58,7 @@ public record Entry(Kind kind, String name, String architecture, long size, Stri
 
     @Override
     public String toString() {
-        return "the " + (kind == Kind.PROGRAM ? "binary" : kind) + " " + Shown.plain(name) + (architecture.isEmpty() ? "" : " for " + architecture);
+        return "the " + (kind == Kind.PROGRAM ? "binary" : kind) + " " + Shown.plain(name)
+                + (architecture.isEmpty() ? "" : " for " + architecture);
     }
 }

@@ -243,7 +243,8 @@ public final class Gathering {
         if (!lacking.isEmpty()) {
             problems.add(ErrorCode.MISSING_DEPENDENCY.exception(
                     "only kubeadm knows the full names of the images " + String.join(", ", lacking)
-                            + ", and it does not run on this machine: run kha on Linux with the hosts' CPU architecture, or add the images that `kubeadm config images list --kubernetes-version v" + cluster.kubernetes()
+                            + ", and it does not run on this machine: run kha on Linux with the hosts' CPU architecture, or add the images that `kubeadm config images list --kubernetes-version v"
+                            + cluster.kubernetes()
                             + "` prints there, with " + Remedy.BUNDLE_IMAGE.in(cluster)));
         }
         image(pause(Release.of(cluster)), false);

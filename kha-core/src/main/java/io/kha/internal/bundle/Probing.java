@@ -66,7 +66,10 @@ public final class Probing {
             compare(file, file.digest().get(), gathering.problems.size() > before);
         }
         if (gathering.problems.size() == before) {
-            found.add(file + (file.digest().isPresent() ? ", with the pinned digest" : ", verified only by its checksum file"));
+            found.add(file
+                    + (file.digest().isPresent()
+                            ? ", with the pinned digest"
+                            : ", verified only by its checksum file"));
         }
     }
 
@@ -113,8 +116,10 @@ public final class Probing {
                     what + "the definition has " + pinned,
                     "correct the digest, unless the file is a build of your own");
         } else {
-            gathering.problems.add(ErrorCode.CHECKSUM_MISMATCH.exception(
-                    what + "kha has pinned " + pinned + ": check that the server has the original files. If it is the project's own site, report this to kha's authors"));
+            gathering.problems.add(
+                    ErrorCode.CHECKSUM_MISMATCH.exception(
+                            what + "kha has pinned " + pinned
+                                    + ": check that the server has the original files. If it is the project's own site, report this to kha's authors"));
         }
     }
 

@@ -32,7 +32,8 @@ public record Wishes(
         }
         architectures.stream()
                 .filter(word -> !known.contains(word))
-                .forEach(word -> problems.add(Shown.quoted(word) + " is not an architecture that bundles support" + remedy));
+                .forEach(word ->
+                        problems.add(Shown.quoted(word) + " is not an architecture that bundles support" + remedy));
         Stream.concat(images.stream(), leftOut.stream().filter(name -> !name.endsWith("*")))
                 .forEach(name -> {
                     try {

@@ -69,7 +69,8 @@ final class AddonCheck implements Check {
             if (name("addons.keep", name, findings) && names.contains(name)) {
                 findings.error(
                         "addons.keep",
-                        Shown.quoted(name) + " cannot be listed in keep, because the definition also installs or purges it",
+                        Shown.quoted(name)
+                                + " cannot be listed in keep, because the definition also installs or purges it",
                         "remove its name from keep");
             }
         }

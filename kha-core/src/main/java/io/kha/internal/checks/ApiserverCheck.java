@@ -93,7 +93,10 @@ final class ApiserverCheck implements Check {
         var where = "kubeadm.extraVolumes." + component.name().toLowerCase(Locale.ROOT);
         offered(where, draft, findings);
         if (component == Component.KUBELET || draft.binaries() != null) {
-            findings.error(where, "the component does not run in a pod, so it already sees all files of its host", "remove the volumes");
+            findings.error(
+                    where,
+                    "the component does not run in a pod, so it already sees all files of its host",
+                    "remove the volumes");
         }
         var mounted = new HashSet<String>();
         for (var volume : draft.kubeadm().extraVolumes(component)) {

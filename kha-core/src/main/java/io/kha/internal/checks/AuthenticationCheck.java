@@ -49,7 +49,10 @@ final class AuthenticationCheck implements Check {
         ApiserverCheck.offered(OIDC, draft, findings);
         issuer(OIDC + ".issuer", oidc.issuer(), draft, findings);
         if (oidc.clientId().isEmpty()) {
-            findings.error(OIDC + ".clientId", "the OIDC client ID is missing", "set the client ID for which tokens are issued");
+            findings.error(
+                    OIDC + ".clientId",
+                    "the OIDC client ID is missing",
+                    "set the client ID for which tokens are issued");
         }
         if (!oidc.ca().isEmpty()) {
             authority(OIDC + ".ca", oidc.ca(), findings);
@@ -65,7 +68,9 @@ final class AuthenticationCheck implements Check {
         var kubeadm = draft.kubeadm();
         if (accepted.authenticationConfigs().isEmpty()) {
             findings.error(
-                    CONFIG, "the setting needs Kubernetes 1.30 or later", "remove the setting, and use " + OIDC + ", which supports one issuer");
+                    CONFIG,
+                    "the setting needs Kubernetes 1.30 or later",
+                    "remove the setting, and use " + OIDC + ", which supports one issuer");
             return;
         }
         ApiserverCheck.replaces(CONFIG, "authentication-config", kubeadm, findings);
@@ -74,7 +79,8 @@ final class AuthenticationCheck implements Check {
                         .anyMatch(flag -> flag.startsWith("oidc-"))) {
             findings.error(
                     CONFIG,
-                    "the apiserver does not accept an authentication configuration together with " + OIDC + " or flags oidc-*",
+                    "the apiserver does not accept an authentication configuration together with " + OIDC
+                            + " or flags oidc-*",
                     "remove the OIDC settings, and put the issuer into the configuration's list jwt");
         }
         GivenDocuments.configuration(
@@ -160,11 +166,18 @@ final class AuthenticationCheck implements Check {
         var claim = !mapping.path("claim").asText("").isEmpty();
         var expression = !mapping.path("expression").asText("").isEmpty();
         if (claim ? expression : needed && !expression) {
-            findings.error(where, "this JWT claim mapping needs either a claim or an expression", "give one of the two");
+            findings.error(
+                    where, "this JWT claim mapping needs either a claim or an expression", "give one of the two");
         } else if (claim && !mapping.hasNonNull("prefix")) {
-            findings.error(where, "the claim has no prefix, but the apiserver requires `prefix` when a mapping has `claim`", "add prefix, which may be \"\"");
+            findings.error(
+                    where,
+                    "the claim has no prefix, but the apiserver requires `prefix` when a mapping has `claim`",
+                    "add prefix, which may be \"\"");
         } else if (expression && mapping.hasNonNull("prefix")) {
-            findings.error(where, "a claim mapping with an `expression` cannot have a prefix", "put the prefix into the expression");
+            findings.error(
+                    where,
+                    "a claim mapping with an `expression` cannot have a prefix",
+                    "put the prefix into the expression");
         }
     }
 

@@ -45,7 +45,10 @@ final class BinariesCheck implements Check {
         }
         binaries.dnsImage().ifPresent(image -> findings.image("binaries.dnsImage", image));
         if (!binaries.hasDns() && binaries.dnsImage().isPresent()) {
-            findings.error("binaries.dnsImage", "a DNS image is set, but the cluster's DNS is turned off", "remove dnsImage or withoutDns");
+            findings.error(
+                    "binaries.dnsImage",
+                    "a DNS image is set, but the cluster's DNS is turned off",
+                    "remove dnsImage or withoutDns");
         }
         packages(binaries.packages(), draft, findings);
         binaries.flanneld().ifPresent(version -> flanneld(version, draft, findings));
@@ -106,7 +109,9 @@ final class BinariesCheck implements Check {
             if (OWN.contains(flag) && !(flag.equals("config") && component == Kubeadm.Component.SCHEDULER)
                     || flag.equals("secure-port") && component == Kubeadm.Component.APISERVER) {
                 findings.error(
-                        where, "the flag " + flag + " is set by kha from the rest of the definition", "remove the flag");
+                        where,
+                        "the flag " + flag + " is set by kha from the rest of the definition",
+                        "remove the flag");
             } else if (draft.version()
                     .filter(v -> new AcceptedSettings(v).removedFlags(component).contains(flag))
                     .isPresent()) {

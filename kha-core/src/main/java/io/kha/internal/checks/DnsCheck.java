@@ -91,7 +91,8 @@ final class DnsCheck implements Check {
         } else if (within("svc." + domain, zone) || within(zone, "svc." + domain)) {
             findings.error(
                     "dns.zones",
-                    "the DNS servers of the zone " + zone + " would be asked for the cluster's own names in svc." + domain,
+                    "the DNS servers of the zone " + zone + " would be asked for the cluster's own names in svc."
+                            + domain,
                     "name zones that do not overlap with the cluster's domain, or make these DNS servers the upstream ones");
         } else if (servers.isEmpty()) {
             findings.error(
@@ -109,7 +110,9 @@ final class DnsCheck implements Check {
     private static void servers(String where, List<String> servers, Draft draft, Findings findings) {
         if (servers.size() > MOST_SERVERS) {
             findings.error(
-                    where, "CoreDNS accepts " + MOST_SERVERS + " servers at most, not " + servers.size(), "remove some");
+                    where,
+                    "CoreDNS accepts " + MOST_SERVERS + " servers at most, not " + servers.size(),
+                    "remove some");
         }
         var own = Ip.network(draft.serviceSubnet()).map(subnet -> draft.clusterDns());
         for (var server : servers) {

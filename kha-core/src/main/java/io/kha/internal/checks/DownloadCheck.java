@@ -58,7 +58,8 @@ final class DownloadCheck implements Check {
                 .filter(file -> !Files.exists(file) && lacksManifest(draft))
                 .ifPresent(file -> findings.error(
                         WHERE + ".bundle",
-                        Shown.quoted(file.toString()) + " does not exist, so kha tried to download the manifests from their URLs",
+                        Shown.quoted(file.toString())
+                                + " does not exist, so kha tried to download the manifests from their URLs",
                         "on an air-gapped machine, copy the bundle to this path"));
         login(downloads, findings);
         downloads.proxy().ifPresent(proxy -> AccessCheck.proxy(WHERE + ".proxy", proxy, findings));
@@ -104,7 +105,10 @@ final class DownloadCheck implements Check {
         var mirrors = Stream.concat(downloads.mirror().stream(), downloads.sites().values().stream())
                 .toList();
         if (mirrors.isEmpty()) {
-            findings.error(WHERE + ".user", "credentials are given, but no mirror", "set the mirror, or remove the credentials");
+            findings.error(
+                    WHERE + ".user",
+                    "credentials are given, but no mirror",
+                    "set the mirror, or remove the credentials");
         } else if (mirrors.stream().anyMatch(address -> address.startsWith("http:"))) {
             findings.warning(
                     WHERE + ".password", "the password goes to a mirror without encryption", "use an https address");

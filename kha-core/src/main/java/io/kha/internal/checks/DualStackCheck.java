@@ -61,7 +61,9 @@ final class DualStackCheck implements Check {
         boolean second = address.isIPv6() == family.equals("IPv6");
         if (!second) {
             findings.error(
-                    where, address + " is of the same IP family as the hosts' first addresses", "use " + family + " here");
+                    where,
+                    address + " is of the same IP family as the hosts' first addresses",
+                    "use " + family + " here");
         }
         return second;
     }
@@ -139,7 +141,10 @@ final class DualStackCheck implements Check {
                     "use Kubernetes 1.29 or later, or one IP family");
         }
         if (draft.binaries() != null && draft.binaries().flanneld().isPresent()) {
-            findings.error(WHERE, "flanneld as a systemd unit supports only IPv4", "remove flanneld, so that flannel runs in pods");
+            findings.error(
+                    WHERE,
+                    "flanneld as a systemd unit supports only IPv4",
+                    "remove flanneld, so that flannel runs in pods");
         }
         if (draft.kubeadm().extraArgs(Component.CONTROLLER_MANAGER).containsKey("node-cidr-mask-size")) {
             findings.error(

@@ -99,7 +99,10 @@ final class EtcdCheck implements Check {
                     "set only dataDir and extraArgs, or " + external);
         }
         if (draft.binaries() != null) {
-            findings.error("etcd", "a stacked etcd needs kubeadm, but the definition sets `binaries`, which installs Kubernetes without kubeadm", external);
+            findings.error(
+                    "etcd",
+                    "a stacked etcd needs kubeadm, but the definition sets `binaries`, which installs Kubernetes without kubeadm",
+                    external);
         }
         if (VersionCheck.lacks(draft, Release::stacksEtcd)) {
             findings.error(

@@ -44,7 +44,10 @@ record ExistingEtcdCheck(Instant now) implements Check {
     private static void endpoints(ExistingEtcd etcd, Draft draft, Findings findings) {
         var example = "https://10.0.0.21:2379";
         if (etcd.endpoints().isEmpty()) {
-            findings.error(WHERE + ".endpoints", "no member is named for the existing etcd cluster", "give the members' URLs, such as " + example);
+            findings.error(
+                    WHERE + ".endpoints",
+                    "no member is named for the existing etcd cluster",
+                    "give the members' URLs, such as " + example);
         }
         var named = new HashSet<String>();
         for (int i = 0; i < etcd.endpoints().size(); i++) {
@@ -81,7 +84,8 @@ record ExistingEtcdCheck(Instant now) implements Check {
         path("certFile", etcd.certFile(), findings);
         path("keyFile", etcd.keyFile(), findings);
         if (Stream.of(etcd.caFile(), etcd.certFile(), etcd.keyFile()).distinct().count() < 3) {
-            findings.error(WHERE, "two of caFile, certFile and keyFile are the same", "give each file a different path");
+            findings.error(
+                    WHERE, "two of caFile, certFile and keyFile are the same", "give each file a different path");
         }
     }
 
@@ -126,7 +130,10 @@ record ExistingEtcdCheck(Instant now) implements Check {
                     "remove them, or " + own);
         }
         if (draft.binaries() != null) {
-            findings.error("etcd", "an existing etcd needs kubeadm, but the definition sets `binaries`, which installs Kubernetes without kubeadm", own);
+            findings.error(
+                    "etcd",
+                    "an existing etcd needs kubeadm, but the definition sets `binaries`, which installs Kubernetes without kubeadm",
+                    own);
         }
         if (draft.version().filter(version -> !version.atLeast(1, 22)).isPresent()) {
             findings.error("etcd", "an existing etcd needs Kubernetes 1.22 or later", "upgrade Kubernetes, or " + own);
@@ -140,8 +147,6 @@ record ExistingEtcdCheck(Instant now) implements Check {
         Stream.of("etcd-servers", "etcd-cafile", "etcd-certfile", "etcd-keyfile")
                 .filter(draft.kubeadm().extraArgs(Kubeadm.Component.APISERVER)::containsKey)
                 .forEach(flag -> findings.error(
-                        "kubeadm.extraArgs.apiserver",
-                        flag + " would override " + WHERE,
-                        "remove the flag"));
+                        "kubeadm.extraArgs.apiserver", flag + " would override " + WHERE, "remove the flag"));
     }
 }

@@ -97,12 +97,16 @@ final class FilesCheck implements Check {
             var where = "kubeadm.files." + word + "." + Shown.plain(name);
             ApiserverCheck.offered(where, draft, findings);
             if (program == Component.KUBELET) {
-                findings.error(where, "the kubelet does not run in a pod, and reads files directly from its host", "put the file into system.files");
+                findings.error(
+                        where,
+                        "the kubelet does not run in a pod, and reads files directly from its host",
+                        "put the file into system.files");
             } else if (!name.matches(NAME) || name.startsWith(ControlPlaneFiles.OWN)) {
                 findings.error(
                         where,
                         Shown.quoted(name) + " cannot be the name of a file",
-                        "use letters, digits and _.- without a directory, and do not begin with " + ControlPlaneFiles.OWN);
+                        "use letters, digits and _.- without a directory, and do not begin with "
+                                + ControlPlaneFiles.OWN);
             }
             content(where, file, findings);
         });
@@ -115,7 +119,8 @@ final class FilesCheck implements Check {
                 .forEach(path -> findings.error(
                         "kubeadm.extraArgs." + word + "." + Shown.plain(flag),
                         Shown.quoted(path) + " is not among the files of this component",
-                        "add the file to the component's kubeadm.files, and name it " + Kubeadm.path(program, "NAME"))));
+                        "add the file to the component's kubeadm.files, and name it "
+                                + Kubeadm.path(program, "NAME"))));
     }
 
     private static void content(String where, ConfigFile file, Findings findings) {

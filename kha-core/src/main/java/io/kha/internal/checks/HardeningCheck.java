@@ -83,7 +83,8 @@ final class HardeningCheck implements Check {
             if (plugin.path("name").asText().equals(PodSecurity.PLUGIN)) {
                 findings.error(
                         "kubeadm.admissionConfig",
-                        "the definition's `hardening` setting configures the admission plugin " + PodSecurity.PLUGIN + " too",
+                        "the definition's `hardening` setting configures the admission plugin " + PodSecurity.PLUGIN
+                                + " too",
                         "remove the plugin, and choose level and namespaces with "
                                 + findings.syntax(Remedy.POD_SECURITY));
             }

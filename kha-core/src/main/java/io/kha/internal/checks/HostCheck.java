@@ -156,7 +156,9 @@ final class HostCheck implements Check {
                     && sameName.where().startsWith("pools")) {
                 findings.error(
                         named.where(),
-                        Shown.plain(named.host().name()) + " is listed in `leaving` for removal from the cluster, but is still in " + sameName.where(),
+                        Shown.plain(named.host().name())
+                                + " is listed in `leaving` for removal from the cluster, but is still in "
+                                + sameName.where(),
                         "remove the host from its pool too");
             } else if (sameAddress != null && named.role() == Role.LEAVING && sameAddress.role() != Role.LEAVING) {
                 findings.error(

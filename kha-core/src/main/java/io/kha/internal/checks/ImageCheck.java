@@ -73,7 +73,8 @@ final class ImageCheck implements Check {
                 findings.error(
                         where,
                         "the address of a mirror contains a user name",
-                        "remove the credentials from the address, and set them with " + findings.syntax(Remedy.REGISTRY_LOGIN));
+                        "remove the credentials from the address, and set them with "
+                                + findings.syntax(Remedy.REGISTRY_LOGIN));
             } else if (!NameForms.web(address)) {
                 findings.error(
                         where,

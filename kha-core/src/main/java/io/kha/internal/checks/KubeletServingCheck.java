@@ -62,7 +62,8 @@ final class KubeletServingCheck implements Check {
                 findings.warning(
                         "addons.install[" + i + "]",
                         "metrics-server will not become ready, because it does not trust self-signed kubelet certificates",
-                        "set " + KubeletServing.SETTING + " to true, or give metrics-server the argument --kubelet-insecure-tls");
+                        "set " + KubeletServing.SETTING
+                                + " to true, or give metrics-server the argument --kubelet-insecure-tls");
             }
         }
     }

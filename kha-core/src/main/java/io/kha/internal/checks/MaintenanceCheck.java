@@ -71,7 +71,10 @@ final class MaintenanceCheck implements Check {
 
     private static void gates(String where, List<Gate> gates, Draft draft, Findings findings) {
         if (!gates.isEmpty() && VersionCheck.lacks(draft, Release::isMaintained)) {
-            findings.error(where, "nodes before Kubernetes 1.15 cannot be drained by kha", "remove maintenance.beforeDrain and maintenance.afterReturn");
+            findings.error(
+                    where,
+                    "nodes before Kubernetes 1.15 cannot be drained by kha",
+                    "remove maintenance.beforeDrain and maintenance.afterReturn");
         }
         for (int i = 0; i < gates.size(); i++) {
             gate(where + "[" + i + "]", gates.get(i), findings);
@@ -82,14 +85,19 @@ final class MaintenanceCheck implements Check {
         var seconds = gate.timeout().toSeconds();
         var text = gate.text();
         if (seconds < 1 || seconds > Duration.ofDays(7).toSeconds()) {
-            findings.error(where, "a gate's timeout cannot be " + seconds + " seconds", "give a time from a second to a week");
+            findings.error(
+                    where, "a gate's timeout cannot be " + seconds + " seconds", "give a time from a second to a week");
         } else if (gate.kind() == Gate.Kind.JOB && !GateJob.of(gate).isValid()) {
             findings.error(
                     where,
                     gate.trouble().isEmpty() ? "this is not the manifest of one Job" : Shown.reason(gate.trouble()),
                     "give a file or a text with one Job of batch/v1, which has a name of a-z, 0-9 and -, and containers with images");
         } else if (gate.kind() == Gate.Kind.CODE && !NameForms.label(text)) {
-            findings.error(where, Shown.quoted(text) + " is not a name for a gate (a check before a node is drained, or after it returns)", NameForms.LABEL_REMEDY);
+            findings.error(
+                    where,
+                    Shown.quoted(text)
+                            + " is not a name for a gate (a check before a node is drained, or after it returns)",
+                    NameForms.LABEL_REMEDY);
         } else if (gate.kind() == Gate.Kind.COMMAND
                 && (text.isBlank()
                         || text.length() > 8000

@@ -152,7 +152,9 @@ final class NetworkCheck implements Check {
         int least = cni.podSubnet().contains(":") || draft.dualStack() != null ? 1280 : 576;
         if (cni.kind() != Cni.Kind.BRIDGE) {
             findings.error(
-                    "network.mtu", "the MTU can be set only for the bridge network, which this cluster does not use", "remove it");
+                    "network.mtu",
+                    "the MTU can be set only for the bridge network, which this cluster does not use",
+                    "remove it");
         } else if (mtu < least || mtu > 65_535) {
             findings.error(
                     "network.mtu", "pods cannot have an MTU of " + mtu, "give a number from " + least + " to 65535");
@@ -173,8 +175,8 @@ final class NetworkCheck implements Check {
         } else if (version.get().compareTo(project.oldest()) < 0) {
             findings.error(
                     where,
-                    "kha supports the chart values of " + project + " from " + project.oldest() + " on, but the version is "
-                            + version.get(),
+                    "kha supports the chart values of " + project + " from " + project.oldest()
+                            + " on, but the version is " + version.get(),
                     "use a later release, or give the chart with your own values: "
                             + findings.syntax(Remedy.NETWORK_CHART));
         }

@@ -49,7 +49,9 @@ final class PatchCheck implements Check {
             findings.error(
                     where,
                     "a patch of the type " + type + " is "
-                            + (type.equals("json") ? "expected to be a list of operations" : "expected to be a YAML mapping that is a part of a Pod"),
+                            + (type.equals("json")
+                                    ? "expected to be a list of operations"
+                                    : "expected to be a YAML mapping that is a part of a Pod"),
                     "correct the patch or its name: only a name with +json takes a list of operations");
         } else if (type.equals("json")) {
             for (var operation : patch) {

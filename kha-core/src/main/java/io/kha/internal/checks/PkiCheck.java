@@ -119,7 +119,8 @@ final class PkiCheck implements Check {
     }
 
     private void outside(String file, String pem, Pki pki, Map<PublicKey, String> keys, Findings findings) {
-        var remedy = "put exactly one certificate into this file, the certificate of the CA that signs the requests in this directory";
+        var remedy =
+                "put exactly one certificate into this file, the certificate of the CA that signs the requests in this directory";
         try {
             var all = CertificateText.read(pem);
             if (all.size() != 1) {

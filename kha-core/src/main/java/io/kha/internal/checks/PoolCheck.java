@@ -144,7 +144,8 @@ final class PoolCheck implements Check {
                     "remove it; to let masters run pods, write " + findings.syntax(Remedy.MASTERS_RUN_PODS));
         }
         if (!value.isEmpty() && !WORD.matcher(value).matches()) {
-            findings.error(where, Shown.quoted(value) + " is not a value that Kubernetes accepts", "use " + WORD_REMEDY);
+            findings.error(
+                    where, Shown.quoted(value) + " is not a value that Kubernetes accepts", "use " + WORD_REMEDY);
         }
     }
 
@@ -201,7 +202,10 @@ final class PoolCheck implements Check {
         if (!pool.kubelet().isEmpty() && draft.binaries() == null) {
             var instead = "use the pool's kubeletArgs, such as max-pods";
             if (VersionCheck.lacks(draft, Release::kubeletReadsDropIns)) {
-                findings.error(where + ".kubelet", "before Kubernetes 1.30, kubeadm gives all kubelets the same configuration", instead);
+                findings.error(
+                        where + ".kubelet",
+                        "before Kubernetes 1.30, kubeadm gives all kubelets the same configuration",
+                        instead);
             } else if (flags.containsKey("config-dir") || pool.kubeletArgs().containsKey("config-dir")) {
                 findings.error(
                         where + ".kubelet",

@@ -170,7 +170,8 @@ final class ProgramCheck implements Check {
     private static void uri(String text, Findings findings) {
         if (text.contains("@")) {
             // The message does not repeat the URI: the part before the @ may have a password.
-            findings.error("programs.uri", "the URI contains a user name", "use a repository that needs no credentials");
+            findings.error(
+                    "programs.uri", "the URI contains a user name", "use a repository that needs no credentials");
         } else if (!NameForms.web(text)) {
             findings.error(
                     "programs.uri",

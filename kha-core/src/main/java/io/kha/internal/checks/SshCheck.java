@@ -61,7 +61,8 @@ final class SshCheck implements Check {
         left.keySet()
                 .forEach(word -> findings.error(
                         "ssh",
-                        "the SSH settings for " + Shown.quoted(word) + " match no host, or a host that already has SSH settings",
+                        "the SSH settings for " + Shown.quoted(word)
+                                + " match no host, or a host that already has SSH settings",
                         "give each host's SSH settings once, under the host's name"));
     }
 
@@ -80,7 +81,10 @@ final class SshCheck implements Check {
         }
         login.port().ifPresent(port -> findings.port(where + ".port", port));
         if (login.key().filter(key -> KEY_ITSELF.matcher(key.toString()).find()).isPresent()) {
-            findings.error(where + ".key", "this is the content of a private key, but a path is expected", "put it into a file, and give its path");
+            findings.error(
+                    where + ".key",
+                    "this is the content of a private key, but a path is expected",
+                    "put it into a file, and give its path");
         }
         if (!List.of(login.jump().orElse("none").split(",", -1)).stream().allMatch(SshCheck::isJump)) {
             findings.error(
@@ -89,7 +93,10 @@ final class SshCheck implements Check {
                     "write [USER@]HOST[:PORT] with an IPv6 address in brackets, several with only commas between them, or none");
         }
         if (login.address().isPresent() && !ofHost) {
-            findings.error(where + ".address", "an SSH address can be set only for a single host", "set it in the SSH settings of that host");
+            findings.error(
+                    where + ".address",
+                    "an SSH address can be set only for a single host",
+                    "set it in the SSH settings of that host");
         } else if (login.address().filter(address -> !isHost(address)).isPresent()) {
             findings.error(
                     where + ".address",

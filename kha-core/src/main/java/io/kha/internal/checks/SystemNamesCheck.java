@@ -78,7 +78,8 @@ final class SystemNamesCheck implements Check {
                                 Shown.quoted(name) + " is not the name of a package",
                                 "write one name without a version, such as open-iscsi");
                     } else if (OWN_PACKAGE.matcher(name).matches()) {
-                        findings.error(place, "kha manages the installation of " + name + " itself", "remove the package");
+                        findings.error(
+                                place, "kha manages the installation of " + name + " itself", "remove the package");
                     } else if (name.equals("firewalld")
                             && services.stream().noneMatch(unit -> unit.matches("firewalld(\\.service)?"))) {
                         findings.error(

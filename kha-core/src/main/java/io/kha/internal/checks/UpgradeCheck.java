@@ -56,7 +56,9 @@ final class UpgradeCheck implements Check {
                 .filter(version -> !KubeletSkew.allowsHolding(version))
                 .isPresent()) {
             findings.error(
-                    where, "kha can hold workers at an older version only in clusters of Kubernetes 1.25 or later", "remove the setting");
+                    where,
+                    "kha can hold workers at an older version only in clusters of Kubernetes 1.25 or later",
+                    "remove the setting");
         }
     }
 }

@@ -9,7 +9,8 @@ import java.util.Map;
 
 /** The keys for the proxy and for the logins of registries. */
 final class AccessSettings {
-    static final String PASSWORD = "The source of the password, such as {env: NAME} or {file: PATH}. The password itself must not be written here.";
+    static final String PASSWORD =
+            "The source of the password, such as {env: NAME} or {file: PATH}. The password itself must not be written here.";
 
     static final Codec<HttpProxy> PROXY = new SectionCodec<>(
             Section.by(

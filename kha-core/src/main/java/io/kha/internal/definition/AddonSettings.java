@@ -191,11 +191,17 @@ final class AddonSettings {
 
     private static Section<Chart, Chart> withSettings(Section<Chart, Chart> source, String ofName, String namespace) {
         return source.required(
-                        "name", "cert-manager", "The name of the Helm release." + ofName, TEXT, Chart::name, Chart::name)
+                        "name",
+                        "cert-manager",
+                        "The name of the Helm release." + ofName,
+                        TEXT,
+                        Chart::name,
+                        Chart::name)
                 .key(
                         "namespace",
                         "cert-manager",
-                        "The namespace of the Helm release. kha creates the namespace if it is missing. Default: " + namespace + ".",
+                        "The namespace of the Helm release. kha creates the namespace if it is missing. Default: "
+                                + namespace + ".",
                         TEXT,
                         Chart::namespace,
                         Chart::namespace)

@@ -49,14 +49,20 @@ public final class Confinement extends Copyable<Confinement> {
         var own = OF_THIS_MACHINE.matcher(value.where());
         var key = own.matches() ? own.group(1) : value.where();
         if (ignored.contains(key)) {
-            context.warning(value, "the key is ignored in an untrusted definition, and was not checked", "remove the key, because it has no effect");
+            context.warning(
+                    value,
+                    "the key is ignored in an untrusted definition, and was not checked",
+                    "remove the key, because it has no effect");
             return false;
         }
         if (own.matches() && !HARMLESS.contains(key) && !allowed.contains(key)) {
             context.refuse(
                     value,
                     "this definition may not set how the machine that runs kha connects to hosts or download sites, because the definition is untrusted",
-                    "remove the key" + (ALLOWABLE.matcher(key).matches() ? "; or ask whoever runs kha to have " + key + " allowed" : ""));
+                    "remove the key"
+                            + (ALLOWABLE.matcher(key).matches()
+                                    ? "; or ask whoever runs kha to have " + key + " allowed"
+                                    : ""));
             return false;
         }
         return true;

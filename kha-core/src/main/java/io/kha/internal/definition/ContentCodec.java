@@ -74,7 +74,9 @@ record ContentCodec<T>(
 
     private static Map<String, String> kinds() {
         var kinds = new LinkedHashMap<String, String>();
-        kinds.put("file", "A file on the machine that runs kha. A relative path starts at the directory of the definition file that contains it.");
+        kinds.put(
+                "file",
+                "A file on the machine that runs kha. A relative path starts at the directory of the definition file that contains it.");
         kinds.put("env", "An environment variable of the process that runs kha.");
         kinds.put("secret", "The name of a secret that your Java application passes to Definition.read.");
         return kinds;

@@ -11,7 +11,13 @@ final class DnsSettings {
     private static final Codec<List<String>> SERVERS = new ListCodec<>(Scalars.TEXT);
 
     static final Section<Dns, Dns> DNS = Section.of(Dns::defaults)
-            .optional("replicas", "3", "The number of CoreDNS pods. Default: 2.", Scalars.NUMBER, Dns::replicas, Dns::replicas)
+            .optional(
+                    "replicas",
+                    "3",
+                    "The number of CoreDNS pods. Default: 2.",
+                    Scalars.NUMBER,
+                    Dns::replicas,
+                    Dns::replicas)
             .key(
                     "requests",
                     "{cpu: 200m, memory: 100Mi}",

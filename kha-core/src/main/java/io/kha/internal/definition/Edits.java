@@ -153,7 +153,13 @@ public final class Edits {
             add(place, was, is, parent.before("- " + key + lost));
         } else {
             var hidden = was.equals(HIDDEN) || is.equals(HIDDEN);
-            add(place, was, is, hidden ? place.before("changed") : place.words() + " " + typed(place, before) + " -> " + typed(place, after));
+            add(
+                    place,
+                    was,
+                    is,
+                    hidden
+                            ? place.before("changed")
+                            : place.words() + " " + typed(place, before) + " -> " + typed(place, after));
         }
     }
 
@@ -164,9 +170,10 @@ public final class Edits {
         if (after.asBoolean()) {
             return workers + " keep their current version for now";
         }
-        return workers + (pool && after.isMissingNode()
-                ? " are upgraded together with the other workers"
-                : " follow the version of the control plane");
+        return workers
+                + (pool && after.isMissingNode()
+                        ? " are upgraded together with the other workers"
+                        : " follow the version of the control plane");
     }
 
     private static String typed(Place place, JsonNode value) {
@@ -228,7 +235,9 @@ public final class Edits {
 
     private static String entry(JsonNode item) {
         if (!item.has("name")) {
-            return item.path("command").isTextual() ? "command: " + beginning(item.get("command").asText()) : item.isObject() ? beginning(flow(item)) : shown(item);
+            return item.path("command").isTextual()
+                    ? "command: " + beginning(item.get("command").asText())
+                    : item.isObject() ? beginning(flow(item)) : shown(item);
         }
         var hosts = item.has("hosts")
                 ? "with " + Lists.few(List.copyOf(entries(item.get("hosts")).keySet()))

@@ -52,7 +52,13 @@ final class EndpointSettings {
                     TEXT,
                     Vip::interfaceName,
                     Vip::on)
-            .key("port", "8443", "The port of the Kubernetes API on the virtual IP. Default: 8443.", NUMBER, Vip::port, Vip::port)
+            .key(
+                    "port",
+                    "8443",
+                    "The port of the Kubernetes API on the virtual IP. Default: 8443.",
+                    NUMBER,
+                    Vip::port,
+                    Vip::port)
             .key(
                     "healthPort",
                     "8442",
@@ -80,7 +86,8 @@ final class EndpointSettings {
                     "nodeProxy",
                     "8443",
                     "Runs a local load balancer for the API servers on every node, on this port of 127.0.0.1. Writing only the word nodeProxy as the endpoint selects port 8443.",
-                    new AdvisingCodec<>(NUMBER, "nodeProxy expects the port number of the proxy", EndpointSettings::switched),
+                    new AdvisingCodec<>(
+                            NUMBER, "nodeProxy expects the port number of the proxy", EndpointSettings::switched),
                     NodeProxy::port,
                     port -> Endpoint.nodeProxy().port(port))
             .key(

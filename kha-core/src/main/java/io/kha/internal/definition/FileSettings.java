@@ -120,7 +120,8 @@ final class FileSettings {
         return section.key(
                 name,
                 "{webhook.yaml: {file: webhook.yaml}}",
-                "Files for this component, keyed by file name. In a flag, refer to a file as " + Kubeadm.path(program, "NAME") + ".",
+                "Files for this component, keyed by file name. In a flag, refer to a file as "
+                        + Kubeadm.path(program, "NAME") + ".",
                 FILES,
                 kubeadm -> kubeadm.files(program),
                 (kubeadm, files) ->

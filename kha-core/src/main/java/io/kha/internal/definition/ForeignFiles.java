@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 
 /** Recognizes a whole file of another tool that was given as a cluster definition. */
 final class ForeignFiles {
-    private static final String REWRITE = "copy its settings to the keys that are named below, in a file from `kha init`";
+    private static final String REWRITE =
+            "copy its settings to the keys that are named below, in a file from `kha init`";
     private static final String CONVERT = "convert the inventory with `kha init --inventory PATH`";
     private static final String OUTPUT =
             "add an output \"kha\" with masters and workers, and give kha the result of `terraform output -json`";
@@ -42,7 +43,8 @@ final class ForeignFiles {
             return false; // a definition with some foreign keys
         }
         if (COMPONENTS.containsKey(kind)) {
-            return report(at, "a " + kind, "put its fields under " + COMPONENTS.get(kind) + " in the definition", context);
+            return report(
+                    at, "a " + kind, "put its fields under " + COMPONENTS.get(kind) + " in the definition", context);
         }
         if (keys.contains("terraform_version")) {
             return report(at, "a Terraform state or plan", OUTPUT, context);
@@ -50,10 +52,12 @@ final class ForeignFiles {
         if (document.fields().get("all") instanceof Value.Fields) {
             return report(at, "an Ansible inventory", CONVERT, context);
         }
-        var tool = Optional.ofNullable(TOOLS.get(Overlay.text(document, "apiVersion").replaceFirst("/.*", "")));
+        var tool = Optional.ofNullable(
+                TOOLS.get(Overlay.text(document, "apiVersion").replaceFirst("/.*", "")));
         if (tool.isPresent()) {
             report(at, "a " + tool.get() + " configuration", REWRITE, context);
-        } else if (!keys.contains("name") && keys.stream().filter(key -> key.startsWith("kube_")).count() > 1) {
+        } else if (!keys.contains("name")
+                && keys.stream().filter(key -> key.startsWith("kube_")).count() > 1) {
             report(at, "a file of kubespray variables", CONVERT, context);
         } else {
             return false;

@@ -68,7 +68,8 @@ final class ForeignKeys {
 
     /** Returns the remedy for a refused value that belongs to another key, such as {@code serviceProxy: ipvs} or a list under {@code addons}. */
     static Optional<String> ofValue(Value value) {
-        var text = value instanceof Value.Items ? "list" : value instanceof Value.Fields ? "mapping" : Meant.text(value);
+        var text =
+                value instanceof Value.Items ? "list" : value instanceof Value.Fields ? "mapping" : Meant.text(value);
         return text.matches("[a-z]+") && !value.where().contains("[")
                 ? rows(value.where() + "=" + text).findFirst().map(Advice::text)
                 : Optional.empty();
@@ -80,7 +81,9 @@ final class ForeignKeys {
         }
         var advice = advice(value.where()).or(() -> sameKey(value.where())).orElse(ofParent);
         if (value instanceof Value.Fields section && !section.fields().isEmpty() && isSection(section)) {
-            visitFields(section, advice(value.where()).filter(it -> !it.targets().isEmpty()).orElse(NONE));
+            visitFields(
+                    section,
+                    advice(value.where()).filter(it -> !it.targets().isEmpty()).orElse(NONE));
             return;
         }
         found.computeIfAbsent(advice, any -> new ArrayList<>()).add(value);
@@ -109,8 +112,14 @@ final class ForeignKeys {
                     .map(key -> Shown.quoted(key.where().substring(start).replaceAll("\\[\\d+]", "[]")))
                     .distinct()
                     .toList();
-            var what = (wholeFile ? "this file seems to be written for a tool other than kha, and its key" : "unknown key") + (names.size() > 1 ? "s " : " ");
-            context.error(keys.get(0).position(), parent.where(), what + String.join(", ", names) + (wholeFile ? " cannot be used as written" : ""), advice.text());
+            var what =
+                    (wholeFile ? "this file seems to be written for a tool other than kha, and its key" : "unknown key")
+                            + (names.size() > 1 ? "s " : " ");
+            context.error(
+                    keys.get(0).position(),
+                    parent.where(),
+                    what + String.join(", ", names) + (wholeFile ? " cannot be used as written" : ""),
+                    advice.text());
             // The key that the advice names is not also reported as missing.
             advice.targets().stream()
                     .map(target -> target.replaceFirst(start == 0 ? "\\..*" : ".*\\.", ""))
@@ -137,7 +146,8 @@ final class ForeignKeys {
                 .map(parent -> Value.beneath(parent, name))
                 .filter(key -> ("." + path).endsWith("." + key))
                 .reduce((one, other) -> one.length() > other.length() ? one : other)
-                .map(key -> new Advice(("use <" + key + "> in the definition").replace("<masters.", "the host's <masters[].")));
+                .map(key -> new Advice(
+                        ("use <" + key + "> in the definition").replace("<masters.", "the host's <masters[].")));
     }
 
     private static boolean isSection(Value value) {

@@ -32,7 +32,10 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
             var word = host.equals(Host.of(host.address())) ? host.address() : host.name();
             if (!entry.ssh().isEmpty()
                     && !context.logins.computeIfAbsent(word, any -> entry.ssh()).equals(entry.ssh())) {
-                context.error(value, Shown.plain(word) + " is listed twice with different SSH settings", "set ssh for this host in one place only");
+                context.error(
+                        value,
+                        Shown.plain(word) + " is listed twice with different SSH settings",
+                        "set ssh for this host in one place only");
             }
         }
         return entries.map(all -> all.stream().map(Entry::host).toList());

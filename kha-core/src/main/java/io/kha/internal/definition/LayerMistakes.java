@@ -40,7 +40,8 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
                     .filter(value -> theirs.contains(value.position().layer()))
                     .forEach(value -> context.error(
                             value,
-                            "the cluster " + name(named) + " would inherit this setting from the cluster " + name(other.get()),
+                            "the cluster " + name(named) + " would inherit this setting from the cluster "
+                                    + name(other.get()),
                             "set it in " + documents.get(named).position().layer() + ", or remove it there with null"));
         }
         if (named < hosted && masters.stream().anyMatch(i -> last < i && i < hosted)) {
@@ -57,8 +58,10 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
     }
 
     private void swapped(Value.Fields own, Value.Fields base) {
-        var what = "this file looks like the base file, but is given later. Its settings would override the cluster's own file";
-        var remedy = "give the base file first; or refer to it with extends in " + own.position().layer();
+        var what =
+                "this file looks like the base file, but is given later. Its settings would override the cluster's own file";
+        var remedy = "give the base file first; or refer to it with extends in "
+                + own.position().layer();
         if (Collections.disjoint(own.fields().keySet(), base.fields().keySet())) {
             context.warning(base, what, remedy);
         } else {

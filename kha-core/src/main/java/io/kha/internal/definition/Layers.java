@@ -45,7 +45,8 @@ final class Layers {
                     file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
         }
         if (!begun.add(real)) {
-            throw ErrorCode.INVALID_DEFINITION.exception(file + " would extend itself: remove the cycle from the files' extends keys");
+            throw ErrorCode.INVALID_DEFINITION.exception(
+                    file + " would extend itself: remove the cycle from the files' extends keys");
         }
         if (begun.size() > MOST) {
             context.totals.exceeded = true;

@@ -17,7 +17,10 @@ record ListCodec<T>(Codec<T> item) implements Codec<List<T>> {
             return Optional.of(List.of()); // all items may be commented out
         }
         if (!(value instanceof Value.Items list)) {
-            context.error(value, ValueNames.what(value) + " is not a list", ForeignKeys.ofValue(value).orElseGet(() -> remedy(value, example)));
+            context.error(
+                    value,
+                    ValueNames.what(value) + " is not a list",
+                    ForeignKeys.ofValue(value).orElseGet(() -> remedy(value, example)));
             return Optional.empty();
         }
         var read = new ArrayList<T>();

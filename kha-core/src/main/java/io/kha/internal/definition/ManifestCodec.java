@@ -55,7 +55,10 @@ record ManifestCodec<T>(
         var read = given(value, example, context);
         if (context.purpose == Purpose.VALIDATE && read.isPresent()) {
             if (isUrl(value)) {
-                context.warning(value, "the manifest was not downloaded", "make a plan, which downloads and checks the manifest");
+                context.warning(
+                        value,
+                        "the manifest was not downloaded",
+                        "make a plan, which downloads and checks the manifest");
             } else {
                 checkObjects(manifest.apply(read.get()), value, context);
             }

@@ -63,7 +63,10 @@ final class NetworkSettings {
 
     static final ChoiceCodec<Cni> NETWORK = ChoiceCodec.<Cni>correcting(NetworkSettings::meant)
             .or(
-                    of("flannel", "Installs flannel as the CNI plugin. The value is the pod network in CIDR notation.", Cni::flannel)
+                    of(
+                                    "flannel",
+                                    "Installs flannel as the CNI plugin. The value is the pod network in CIDR notation.",
+                                    Cni::flannel)
                             .optional(
                                     "image",
                                     "registry.example.org/flannel:v0.27.4",
@@ -193,7 +196,12 @@ final class NetworkSettings {
 
     private static Section<Cni, Cni> withPodSubnet(Section<Cni, Cni> network) {
         return withNodePrefix(network.required(
-                "podSubnet", "10.244.0.0/16", "The pod network in CIDR notation.", TEXT, Cni::podSubnet, Cni::podSubnet));
+                "podSubnet",
+                "10.244.0.0/16",
+                "The pod network in CIDR notation.",
+                TEXT,
+                Cni::podSubnet,
+                Cni::podSubnet));
     }
 
     private static Section<Cni, Cni> withNodePrefix(Section<Cni, Cni> network) {

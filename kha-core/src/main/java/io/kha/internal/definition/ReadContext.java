@@ -120,7 +120,10 @@ final class ReadContext {
         } else if (confinement != null) {
             var text = confinement.manifests.map(all -> all.apply(url));
             if (text.isEmpty()) {
-                refuse(value, "this definition may not use this URL, because the definition is untrusted", "write the manifest's text here");
+                refuse(
+                        value,
+                        "this definition may not use this URL, because the definition is untrusted",
+                        "write the manifest's text here");
                 return Optional.empty();
             }
             manifests.put(url, GivenManifest.of(url.toString(), text.get().getBytes(StandardCharsets.UTF_8), ""));
@@ -144,7 +147,8 @@ final class ReadContext {
         } else {
             refuse(
                     value,
-                    ValueNames.what(value) + " is not allowed. An untrusted definition may use only regular files inside the allowed directory",
+                    ValueNames.what(value)
+                            + " is not allowed. An untrusted definition may use only regular files inside the allowed directory",
                     "copy the files into the allowed directory, outside .git and without symbolic links");
         }
         return Optional.empty();

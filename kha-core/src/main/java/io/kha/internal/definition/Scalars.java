@@ -148,7 +148,10 @@ final class Scalars {
             }
             var read = value instanceof Value.Scalar scalar ? reader.read(scalar, context) : Optional.<T>empty();
             if (read.isEmpty()) {
-                context.error(value, ValueNames.what(value) + " is not " + form, ForeignKeys.ofValue(value).orElseGet(() -> remedy(value, example)));
+                context.error(
+                        value,
+                        ValueNames.what(value) + " is not " + form,
+                        ForeignKeys.ofValue(value).orElseGet(() -> remedy(value, example)));
             }
             return read;
         }

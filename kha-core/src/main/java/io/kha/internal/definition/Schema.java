@@ -64,8 +64,11 @@ public final class Schema {
                 "title",
                 "The definition of a Kubernetes cluster for kha");
         schema.putAll(settings);
-        var bases =
-                of("description", "One or more base files. This file inherits their settings and can override them.", "type", List.of("string", "array"));
+        var bases = of(
+                "description",
+                "One or more base files. This file inherits their settings and can override them.",
+                "type",
+                List.of("string", "array"));
         schema.put("patternProperties", of(NOT_SETTINGS, of(), "^" + Layers.EXTENDS + "$", bases));
         return DocumentWriter.json(schema);
     }

@@ -27,7 +27,10 @@ record SectionCodec<T>(Section<T, T> section, boolean brief) implements Codec<T>
             var alone = Map.of(section.names().get(0), value);
             return Optional.of(section.read(new Value.Fields(value.where(), value.position(), alone), context));
         }
-        context.error(value, ValueNames.what(value) + " is not a mapping", ForeignKeys.ofValue(value).orElseGet(() -> remedy(value, example)));
+        context.error(
+                value,
+                ValueNames.what(value) + " is not a mapping",
+                ForeignKeys.ofValue(value).orElseGet(() -> remedy(value, example)));
         return Optional.empty();
     }
 

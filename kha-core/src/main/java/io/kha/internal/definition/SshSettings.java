@@ -19,13 +19,7 @@ final class SshSettings {
                     Scalars.PATH,
                     SshLogin::key,
                     SshLogin::key)
-            .optional(
-                    "port",
-                    "2222",
-                    "The SSH port. Default: 22.",
-                    Scalars.NUMBER,
-                    SshLogin::port,
-                    SshLogin::port)
+            .optional("port", "2222", "The SSH port. Default: 22.", Scalars.NUMBER, SshLogin::port, SshLogin::port)
             .optional(
                     "jump",
                     "ops@203.0.113.5:2222",

@@ -45,7 +45,10 @@ final class TerraformOutput {
                 }
             }
         } catch (IOException e) { // its message quotes the text
-            return refused("the Terraform outputs are cut off, or are not JSON", "write the file again with `terraform output -json`", context);
+            return refused(
+                    "the Terraform outputs are cut off, or are not JSON",
+                    "write the file again with `terraform output -json`",
+                    context);
         }
         return settings.or(() -> refused(
                 "Terraform has no output \"kha\" with an object as its value",

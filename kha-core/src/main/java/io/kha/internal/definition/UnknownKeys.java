@@ -66,7 +66,8 @@ final class UnknownKeys {
         near.ifPresent(key -> remedies.add("write " + key));
         Meant.noKubeProxy(value)
                 .filter(remedy -> name.equals("kubeProxy"))
-                .or(() -> Optional.of("add repository for a remote chart; or remove version, because a local chart has its version in Chart.yaml")
+                .or(() -> Optional.of(
+                                "add repository for a remote chart; or remove version, because a local chart has its version in Chart.yaml")
                         .filter(remedy -> name.equals("version") && known.contains("chart")))
                 .or(() -> Optional.of("remove the key: mtu applies only to network.bridge")
                         .filter(remedy -> name.equals("mtu") && given.where().equals("network")))
@@ -124,7 +125,8 @@ final class UnknownKeys {
                 .toList();
         return near.isEmpty() || near.size() > 3
                 ? Optional.empty()
-                : Optional.of("move " + name + " under " + String.join(" or ", near) + " if it is meant for that section; or remove the key");
+                : Optional.of("move " + name + " under " + String.join(" or ", near)
+                        + " if it is meant for that section; or remove the key");
     }
 
     private static boolean within(String inner, String outer) {

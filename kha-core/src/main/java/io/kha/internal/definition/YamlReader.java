@@ -58,7 +58,8 @@ final class YamlReader {
             context.error(
                     new Position(1, 1),
                     "",
-                    "the definition has " + context.totals.writtenCharacters + " characters in total, but at most " + LONGEST + " are allowed",
+                    "the definition has " + context.totals.writtenCharacters + " characters in total, but at most "
+                            + LONGEST + " are allowed",
                     "check that this is the right file");
             return Optional.empty();
         }
@@ -67,9 +68,14 @@ final class YamlReader {
         } catch (TooMuchException e) {
             context.totals.exceeded = true;
             context.error(
-                    e.position, "", e.what, "check that this is the right file, and that no YAML alias multiplies its content");
+                    e.position,
+                    "",
+                    e.what,
+                    "check that this is the right file, and that no YAML alias multiplies its content");
         } catch (YAMLException e) {
-            if (!context.hasProblems() && !ForeignFiles.explain(text, context)) { // otherwise this may follow from a problem already reported
+            if (!context.hasProblems()
+                    && !ForeignFiles.explain(
+                            text, context)) { // otherwise this may follow from a problem already reported
                 SyntaxErrors.say(e, text, context);
             }
         }
@@ -99,7 +105,9 @@ final class YamlReader {
             return Optional.empty();
         }
         var root = value(first.get(), "", position(first.get()), 0);
-        if (root instanceof Value.Fields keys ? ForeignFiles.explain(keys, context) : ForeignFiles.explain(text, context)) {
+        if (root instanceof Value.Fields keys
+                ? ForeignFiles.explain(keys, context)
+                : ForeignFiles.explain(text, context)) {
             for (var more = second; more.isPresent(); more = next(documents)) {
                 if (value(more.get(), "", position(more.get()), 0) instanceof Value.Fields other) {
                     ForeignFiles.explain(other, context);
@@ -107,8 +115,12 @@ final class YamlReader {
             }
             return Optional.empty();
         }
-        second.ifPresent(node -> context.error(
-                position(node), "", "a second YAML document begins here", "put each cluster into its own file; or put the fields of a KubeletConfiguration under kubeadm.kubelet"));
+        second.ifPresent(
+                node -> context.error(
+                        position(node),
+                        "",
+                        "a second YAML document begins here",
+                        "put each cluster into its own file; or put the fields of a KubeletConfiguration under kubeadm.kubelet"));
         if (root instanceof Value.Fields fields) {
             fields.fields().keySet().removeIf(key -> key.matches(Schema.NOT_SETTINGS));
             return Optional.of(fields);
@@ -147,7 +159,8 @@ final class YamlReader {
     }
 
     private static TooMuchException tooMany(Position position) {
-        return new TooMuchException(position, "the definition has more than " + MOST_VALUES + " values in all its files together");
+        return new TooMuchException(
+                position, "the definition has more than " + MOST_VALUES + " values in all its files together");
     }
 
     private Value value(Node node, String where, Position position, int depth) {
@@ -190,7 +203,9 @@ final class YamlReader {
                     "replace the placeholder with the value that the cluster uses");
         } else if (text.plain() && CURLY_QUOTES.matcher(text.text()).matches()) {
             context.error(
-                    text, "the value is in typographic (curly) quotes, which YAML reads as part of the value", "use \" instead");
+                    text,
+                    "the value is in typographic (curly) quotes, which YAML reads as part of the value",
+                    "use \" instead");
         }
         return text;
     }

@@ -56,13 +56,17 @@ public final class ApplyPage {
         var failure = outcome instanceof Outcome.Failed failed ? List.of(failed.failure()) : List.<Failure>of();
         var others = all.values().stream()
                 .filter(work -> !work.failure().isEmpty())
-                .filter(work -> failure.stream().noneMatch(it -> it.host().equals(work.host()) && it.step().equals(work.step())))
+                .filter(work -> failure.stream()
+                        .noneMatch(
+                                it -> it.host().equals(work.host()) && it.step().equals(work.step())))
                 .map(work -> Shown.lines(work.host() + ": " + work.step() + ": " + work.failure()));
-        var problems = Stream.concat(failure.stream().map(Failure::message), others).toList();
+        var problems =
+                Stream.concat(failure.stream().map(Failure::message), others).toList();
         var values = new LinkedHashMap<String, Object>();
         values.put("title", "Apply to " + event.cluster());
         values.put("passed", false);
-        values.put("verdict", !problems.isEmpty() ? "failed" : outcome instanceof Outcome.Cancelled ? "not finished" : "");
+        values.put(
+                "verdict", !problems.isEmpty() ? "failed" : outcome instanceof Outcome.Cancelled ? "not finished" : "");
         values.put("facts", facts(event));
         values.put("problems", problems);
         values.put("height", Bar.TOP + rows.size() * Bar.ROW + 22);

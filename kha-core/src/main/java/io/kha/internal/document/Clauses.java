@@ -13,8 +13,8 @@ final class Clauses {
     static final String QUOTED = "`[^`]*+`|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<![^ =(])'[^']*+'(?!\\w)";
 
     /** A quotation, a setting with a plain value, or an opening bracket with the YAML key before it. */
-    private static final Pattern UNIT = Pattern.compile(
-            QUOTED + "|--pin [^ ,;]+|(?<![^ ])(?:" + Remedy.plainSettings() + ")|(?<open>(?<![^ ])\\w++: [{\\[]|[({\\[])");
+    private static final Pattern UNIT = Pattern.compile(QUOTED + "|--pin [^ ,;]+|(?<![^ ])(?:" + Remedy.plainSettings()
+            + ")|(?<open>(?<![^ ])\\w++: [{\\[]|[({\\[])");
 
     private static final Pattern SNIPPET = Pattern.compile("`.* .*`|--pin .*|\\w+: .*");
 

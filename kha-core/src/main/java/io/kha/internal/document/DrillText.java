@@ -39,7 +39,9 @@ public final class DrillText {
     static List<String> limits(DrillReport report) {
         var now = report.health().map(health -> "The cluster now: " + health + ".");
         var all = Lists.concat(now.stream().toList(), skipped(report.skipped()));
-        return report.simulated() ? Lists.with(all, "The hosts were simulated, so this says nothing about a real cluster.") : all;
+        return report.simulated()
+                ? Lists.with(all, "The hosts were simulated, so this says nothing about a real cluster.")
+                : all;
     }
 
     private static List<String> skipped(Map<String, String> parts) {

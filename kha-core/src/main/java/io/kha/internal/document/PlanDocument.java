@@ -68,8 +68,7 @@ public record PlanDocument(
     /** The format of new plans. */
     public static final int FORMAT = 4;
 
-    private static final String MORE_HEAP =
-            ": check that it is the right file, or give the JVM more heap with -Xmx";
+    private static final String MORE_HEAP = ": check that it is the right file, or give the JVM more heap with -Xmx";
     static final String TOO_LARGE = "the plan cannot be read: it needs more memory than the JVM has" + MORE_HEAP;
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)

@@ -48,7 +48,9 @@ public final class ProblemLayout {
      * @param hosts the hosts that the texts may name; may be empty
      */
     public static String all(List<Diagnostic> problems, List<Host> hosts) {
-        return groups(problems, hosts).stream().map(alike -> alike(alike, Integer.MAX_VALUE)).collect(Collectors.joining());
+        return groups(problems, hosts).stream()
+                .map(alike -> alike(alike, Integer.MAX_VALUE))
+                .collect(Collectors.joining());
     }
 
     /** The problems of each block that {@link #all} shows. */
@@ -70,7 +72,8 @@ public final class ProblemLayout {
         boolean few = facts.size() == 1 || (facts.size() <= 3 && first.what().length() <= SHORT);
         var what = few ? String.join("\n  also: ", facts) : first.what();
         var example = "  note: this text is for " + places.get(0) + ", and applies to each host listed\n";
-        return block(label(first), named(places, most), what, remedies.get(0)) + (few && remedies.size() == 1 ? "" : example);
+        return block(label(first), named(places, most), what, remedies.get(0))
+                + (few && remedies.size() == 1 ? "" : example);
     }
 
     /** Makes the advice for one unreachable host name all of them. */
@@ -98,7 +101,8 @@ public final class ProblemLayout {
         }
         var position = it.line().isEmpty()
                 ? it.source().orElse("")
-                : it.source().map(file -> file + ":").orElse("line ") + it.line().getAsInt()
+                : it.source().map(file -> file + ":").orElse("line ")
+                        + it.line().getAsInt()
                         + (it.column().isEmpty() ? "" : ":" + it.column().getAsInt());
         return Stream.of(Shown.visible(position), it.where())
                 .filter(part -> !part.isEmpty())
@@ -178,8 +182,12 @@ public final class ProblemLayout {
         boolean section = false;
         for (var line : text.split("\n", -1)) {
             section = line.startsWith(SNIPPET) ? section : SECTION.matcher(line).lookingAt();
-            boolean whole = line.length() > Clauses.LONGEST || line.startsWith(OUTPUT) || (line.startsWith(SNIPPET) && !section);
-            int depth = Math.max(section ? SNIPPET.length() : 0, line.length() - line.stripLeading().length());
+            boolean whole = line.length() > Clauses.LONGEST
+                    || line.startsWith(OUTPUT)
+                    || (line.startsWith(SNIPPET) && !section);
+            int depth = Math.max(
+                    section ? SNIPPET.length() : 0,
+                    line.length() - line.stripLeading().length());
             boolean advice = line.startsWith("help: ", depth) || line.startsWith("next: ", depth);
             var indent = depth == CONTINUED.length() ? CONTINUED : " ".repeat(depth + (advice ? 6 : 2));
             lines.add(whole || line.length() <= columns ? line : broken(line, indent, columns));

@@ -70,8 +70,10 @@ public final class ResultLayout {
         if (it.operation().isEmpty() && !output.isEmpty()) {
             what.append(output.get(0)).append('\n');
             output = output.subList(1, output.size());
-        } else if (outcome.code().equals(ErrorCode.WAIT_TIMED_OUT) && it.operation().startsWith("wait until ")) {
-            what.append(it.operation().replaceFirst("wait", "timed out waiting")).append('\n');
+        } else if (outcome.code().equals(ErrorCode.WAIT_TIMED_OUT)
+                && it.operation().startsWith("wait until ")) {
+            what.append(it.operation().replaceFirst("wait", "timed out waiting"))
+                    .append('\n');
         } else {
             what.append("an operation ")
                     .append(it.exit() == CommandAnswer.NO_TIME ? "timed out or was killed" : "failed")
@@ -118,10 +120,12 @@ public final class ResultLayout {
         text.append(groups.isEmpty() ? "  " : "\n");
         for (var group : groups) {
             var said = group.equals(groups.get(0)) ? next : List.<String>of();
-            text.append(ProblemLayout.alike(group.stream().map(it -> brief(it, said)).toList(), NAMED_HOSTS));
+            text.append(ProblemLayout.alike(
+                    group.stream().map(it -> brief(it, said)).toList(), NAMED_HOSTS));
             int more = group.stream().mapToInt(it -> it.brief().consequences()).sum();
             if (more > 0) {
-                text.append("  note: this also explains " + more + (more == 1 ? " other finding\n" : " other findings\n"));
+                text.append(
+                        "  note: this also explains " + more + (more == 1 ? " other finding\n" : " other findings\n"));
             }
         }
         var all = (text + CheckIds.leaders(report.checks())).stripTrailing();
@@ -138,7 +142,9 @@ public final class ResultLayout {
         }
         var next = new ArrayList<String>();
         for (var sentence : Clauses.sentences(advice)) {
-            if (next.isEmpty() || Clauses.snippets(sentence).stream().noneMatch(first.finding().remedy()::contains)) {
+            if (next.isEmpty()
+                    || Clauses.snippets(sentence).stream()
+                            .noneMatch(first.finding().remedy()::contains)) {
                 next.add(sentence);
             }
         }
@@ -159,7 +165,8 @@ public final class ResultLayout {
     /** A finding without the advice that the summary has given. */
     private static Diagnostic brief(Symptom symptom, List<String> said) {
         var it = symptom.finding();
-        boolean repeats = !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(Clauses.sentences(it.remedy())));
+        boolean repeats =
+                !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(Clauses.sentences(it.remedy())));
         var severity = Problem.Severity.valueOf(it.severity().name());
         return Diagnostic.of(
                 symptom.code(), new Problem(severity, it.host(), symptom.brief().detail(), repeats ? "" : it.remedy()));

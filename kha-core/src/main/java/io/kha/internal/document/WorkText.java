@@ -27,19 +27,22 @@ public final class WorkText {
             topics.remove("add-ons");
         }
         var lines = new ArrayList<String>();
-        Lists.grouped(List.copyOf(topics.entrySet()), it -> hosts(it.getValue())).forEach((hosts, alike) -> {
-            var line = new StringBuilder(hosts.size() == 1 && !hosts.contains(Fleet.API.name())
-                    ? hosts.iterator().next()
-                    : places(alike.get(0).getValue())).append(':');
-            for (var topic : alike) {
-                if (line.length() + topic.getKey().length() + 2 > HighlightsText.WIDTH) {
-                    lines.add(line.toString());
-                    line = new StringBuilder(" ");
-                }
-                line.append(' ').append(topic.getKey()).append(',');
-            }
-            lines.add(line.substring(0, line.length() - 1));
-        });
+        Lists.grouped(List.copyOf(topics.entrySet()), it -> hosts(it.getValue()))
+                .forEach((hosts, alike) -> {
+                    var line = new StringBuilder(
+                                    hosts.size() == 1 && !hosts.contains(Fleet.API.name())
+                                            ? hosts.iterator().next()
+                                            : places(alike.get(0).getValue()))
+                            .append(':');
+                    for (var topic : alike) {
+                        if (line.length() + topic.getKey().length() + 2 > HighlightsText.WIDTH) {
+                            lines.add(line.toString());
+                            line = new StringBuilder(" ");
+                        }
+                        line.append(' ').append(topic.getKey()).append(',');
+                    }
+                    lines.add(line.substring(0, line.length() - 1));
+                });
         return lines.isEmpty() ? "" : HighlightsText.labelled(changing.isEmpty() ? "Awaits:" : "Work:", lines);
     }
 
@@ -105,8 +108,15 @@ public final class WorkText {
             case "hardening" -> "hardening";
             case "encryption" -> "encryption at rest";
             case "addons", "charts" -> "add-ons";
-            case "chart", "chart-objects", "chart-ready", "chart-rendered", "chart-repaired",
-                    "manifests", "manifests-kinds", "manifests-objects", "manifests-ready" ->
+            case "chart",
+                    "chart-objects",
+                    "chart-ready",
+                    "chart-rendered",
+                    "chart-repaired",
+                    "manifests",
+                    "manifests-kinds",
+                    "manifests-objects",
+                    "manifests-ready" ->
                 "add-on " + step.id().substring(step.id().indexOf('/') + 1);
             default -> step.title();
         };

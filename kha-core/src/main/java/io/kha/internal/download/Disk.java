@@ -72,6 +72,8 @@ public final class Disk {
     static String reason(IOException e) {
         return e instanceof AccessDeniedException
                 ? "no permission for " + e.getMessage()
-                : e instanceof FileAlreadyExistsException ? e.getMessage() + " is not a directory" : "" + e.getMessage();
+                : e instanceof FileAlreadyExistsException
+                        ? e.getMessage() + " is not a directory"
+                        : "" + e.getMessage();
     }
 }

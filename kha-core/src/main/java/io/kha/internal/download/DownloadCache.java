@@ -204,11 +204,13 @@ public final class DownloadCache {
                     address + " gives a web page instead of the file: check the address, and whether a"
                             + " proxy or a login page answers in its place");
         }
-        return ErrorCode.CHECKSUM_MISMATCH.exception(address + " has the SHA-256 " + found + ", but "
-                + wanted.checksums()
-                        .map(list -> Addresses.shown(list) + " says ")
-                        .orElse("the pinned one is ")
-                + sha256 + ", so kha has discarded the file. Check that the server has the original file. If you built the file yourself, put its digest in downloads.digests");
+        return ErrorCode.CHECKSUM_MISMATCH.exception(
+                address + " has the SHA-256 " + found + ", but "
+                        + wanted.checksums()
+                                .map(list -> Addresses.shown(list) + " says ")
+                                .orElse("the pinned one is ")
+                        + sha256
+                        + ", so kha has discarded the file. Check that the server has the original file. If you built the file yourself, put its digest in downloads.digests");
     }
 
     private Path file(Wanted wanted, String sha256) {

@@ -237,12 +237,13 @@ final class Get implements AutoCloseable {
                     "the certificate of " + peer + " is not trusted (" + reason(root)
                             + "): check the address, or add its CA to Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own keytool in runtime/bin)");
         }
-        return Failed.passing(peer + " cannot be reached ("
-                + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
-                + "): check the network"
-                + (network.proxy().isPresent()
-                        ? " and the settings of the proxy"
-                        : ", or set a proxy or a mirror in the definition's downloads (kha does not read HTTPS_PROXY)"));
+        return Failed.passing(
+                peer + " cannot be reached ("
+                        + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
+                        + "): check the network"
+                        + (network.proxy().isPresent()
+                                ? " and the settings of the proxy"
+                                : ", or set a proxy or a mirror in the definition's downloads (kha does not read HTTPS_PROXY)"));
     }
 
     private static Failed notHttp(ProtocolException e) {

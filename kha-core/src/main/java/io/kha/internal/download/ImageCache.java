@@ -134,8 +134,8 @@ public final class ImageCache {
     private static Manifest top(Skopeo server, Reference name) throws IOException, InterruptedException {
         var top = server.manifest(name);
         if (name.digest().isPresent() && !name.digest().get().equals(top.digest())) {
-            throw Failed.lasting(
-                    "the registry sends a manifest with the unexpected digest " + top.digest() + ": have the image pushed again");
+            throw Failed.lasting("the registry sends a manifest with the unexpected digest " + top.digest()
+                    + ": have the image pushed again");
         }
         return top;
     }
@@ -192,7 +192,8 @@ public final class ImageCache {
             var folder = work.resolve(Layout.hex(digest));
             var image = server.copy(name, digest, folder, bytes -> watcher.progress(shown, before + bytes, -1));
             if (!image.digest().equals(digest)) {
-                throw Failed.lasting("the image index refers to a nested index, which kha does not read: name an image from the nested index");
+                throw Failed.lasting(
+                        "the image index refers to a nested index, which kha does not read: name an image from the nested index");
             }
             if (!top.isIndex()) { // then only its configuration tells
                 var platform = Manifest.platform(Manifest.JSON.readTree(

@@ -27,7 +27,8 @@ final class Manifest {
         try {
             json = JSON.readTree(bytes);
         } catch (IOException e) {
-            throw Failed.lasting("the server's answer is not an image manifest: check that the address belongs to a registry");
+            throw Failed.lasting(
+                    "the server's answer is not an image manifest: check that the address belongs to a registry");
         }
         if (json.path("schemaVersion").asInt() != 2) {
             throw Failed.lasting("the image manifest does not use schema 2, which runtimes need: use a newer image");

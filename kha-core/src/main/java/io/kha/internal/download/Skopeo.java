@@ -197,14 +197,15 @@ final class Skopeo {
             return Failed.lasting("the registry has no such image" + said + "check the name, and the tag or digest");
         }
         if (has(text, "x509:")) {
-            return Failed.lasting("the registry's certificate is not trusted" + said
-                    + "add its CA to this machine's trust store");
+            return Failed.lasting(
+                    "the registry's certificate is not trusted" + said + "add its CA to this machine's trust store");
         }
         if (has(text, "unknown flag")) {
             return Failed.lasting("skopeo is too old" + said + "install skopeo 1.6 or later");
         }
         if (has(text, "digest did not match", "does not match", "digest mismatch")) {
-            return Failed.lasting("the data from the registry has a wrong digest" + said + "have the image pushed there again");
+            return Failed.lasting(
+                    "the data from the registry has a wrong digest" + said + "have the image pushed there again");
         }
         return Failed.passing("the pull fails" + said + "check the network, and whether this machine needs a proxy");
     }

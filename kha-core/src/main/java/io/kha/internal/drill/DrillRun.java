@@ -159,7 +159,8 @@ public final class DrillRun {
                 .isPresent();
         if (!healthy && cancellation.isCancelled()) {
             events.add(act -> act.problem(
-                    whyCancelled.get(), "the drill was cancelled before kha could confirm that the cluster is healthy again"));
+                    whyCancelled.get(),
+                    "the drill was cancelled before kha could confirm that the cluster is healthy again"));
         } else if (!healthy) {
             var last = target.verify();
             var code = last.healthy() ? ErrorCode.WAIT_TIMED_OUT : Diagnostics.code(last.diagnostics());
@@ -216,7 +217,8 @@ public final class DrillRun {
         return ErrorCode.CONTROL_PLANE_PROBLEM.exception(
                 unknown.isEmpty()
                         ? "no host is the leader of " + component + ", so nothing was stopped"
-                        : "kha cannot tell which host is the leader of " + component + ", so nothing was stopped: " + unknown);
+                        : "kha cannot tell which host is the leader of " + component + ", so nothing was stopped: "
+                                + unknown);
     }
 
     /** Stops a part on a host. Returns when it had stopped. */

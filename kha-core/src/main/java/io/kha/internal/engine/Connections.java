@@ -84,7 +84,9 @@ public final class Connections implements AutoCloseable {
         if (closed) {
             drop(host);
             throw new TransportException(
-                    TransportException.Kind.TIMEOUT, host.name(), "the Kha instance was closed while connecting to the host");
+                    TransportException.Kind.TIMEOUT,
+                    host.name(),
+                    "the Kha instance was closed while connecting to the host");
         }
         return connection;
     }

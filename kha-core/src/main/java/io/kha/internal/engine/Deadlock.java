@@ -52,7 +52,8 @@ final class Deadlock {
         var problems = new ArrayList<Problem>();
         var eased = eased(cluster, recipe.placements(), (id, step) -> {
             if (planned.stream().anyMatch(it -> it.id().equals(id))) {
-                var what = "the order of this custom step is not guaranteed. It may not run " + (step.before() ? "before " : "after ") + step.anchor()
+                var what = "the order of this custom step is not guaranteed. It may not run "
+                        + (step.before() ? "before " : "after ") + step.anchor()
                         + " of other hosts, because the two steps would wait for each other";
                 problems.add(Problem.warning(id, what, remedy(id, step)));
             }
@@ -90,7 +91,8 @@ final class Deadlock {
     private static Problem nowhere(Placement p) {
         return Problem.error(
                 p.step().id(),
-                "this rolling step waits for the step `" + p.gate() + "` before it moves to the next host, but that step runs on no host",
+                "this rolling step waits for the step `" + p.gate()
+                        + "` before it moves to the next host, but that step runs on no host",
                 "name another step to wait for (Placement.rolling), or place the step `" + p.gate() + "` on a host");
     }
 

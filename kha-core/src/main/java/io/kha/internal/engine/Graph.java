@@ -83,7 +83,8 @@ final class Graph {
         private Decision whole(Fleet fleet, Supplier<Decision> decision) {
             try {
                 return Optional.ofNullable(decision.get())
-                        .orElseThrow(() -> ErrorCode.INVALID_RECIPE.exception("the step's Java code returned null, not a decision"));
+                        .orElseThrow(() -> ErrorCode.INVALID_RECIPE.exception(
+                                "the step's Java code returned null, not a decision"));
             } catch (UnknownRead u) {
                 throw u;
             } catch (RuntimeException e) {

@@ -182,13 +182,14 @@ final class Leases {
         }
         return missing.stream()
                 .findFirst()
-                .map(m -> Refusal.of(
-                        facts.trouble(m).code(),
-                        m.name(),
-                        STEP,
-                        "only " + (hosts.size() - missing.size()) + " of " + hosts.size() + " " + group.name()
-                                + " could be locked: " + reasons(missing, facts),
-                        "make more than half of them reachable, so that no other run can change the cluster at the same time"));
+                .map(
+                        m -> Refusal.of(
+                                facts.trouble(m).code(),
+                                m.name(),
+                                STEP,
+                                "only " + (hosts.size() - missing.size()) + " of " + hosts.size() + " " + group.name()
+                                        + " could be locked: " + reasons(missing, facts),
+                                "make more than half of them reachable, so that no other run can change the cluster at the same time"));
     }
 
     private static String reasons(List<Host> missing, Facts facts) {

@@ -140,7 +140,9 @@ final class Recorder {
     }
 
     private void warn(String host, String why) {
-        listener.accept(
-                new Event.Warned(host, STEP, "the apply is not recorded in this host's history, and the next apply tries again: " + why));
+        listener.accept(new Event.Warned(
+                host,
+                STEP,
+                "the apply is not recorded in this host's history, and the next apply tries again: " + why));
     }
 }

@@ -83,7 +83,8 @@ public final class Remedies {
         return cause.running().isEmpty()
                 ? first + AGAIN
                 : first
-                        + ". The command keeps running for some minutes, and rolls back its change if the cause remains. Wait until `systemctl is-active " + cause.running() + "` says inactive on the host" + AGAIN;
+                        + ". The command keeps running for some minutes, and rolls back its change if the cause remains. Wait until `systemctl is-active "
+                        + cause.running() + "` says inactive on the host" + AGAIN;
     }
 
     /** kubectl has one exit status for all failures of a drain, so only its output tells of a PDB. */

@@ -147,7 +147,10 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         return symptom.root(
                 Rank.SILENT,
                 facts.refuses(host) ? silence : "the host does not answer",
-                remedy + (canLeave ? "; during a long repair, list it in " + Remedy.OUT_FOR_REPAIR.in(cluster) + lost : ""));
+                remedy
+                        + (canLeave
+                                ? "; during a long repair, list it in " + Remedy.OUT_FOR_REPAIR.in(cluster) + lost
+                                : ""));
     }
 
     private boolean hasJoined(String host) {
@@ -217,12 +220,14 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 return;
             }
         }
-        findings.add(new Finding(
-                Finding.Severity.ERROR,
-                check.id(),
-                "",
-                "the Java code of this check still asks for more data from the cluster after " + ROUNDS + " rounds",
-                "list the files, commands and objects that the check needs in Check.reads, and ask for the same ones on every call"));
+        findings.add(
+                new Finding(
+                        Finding.Severity.ERROR,
+                        check.id(),
+                        "",
+                        "the Java code of this check still asks for more data from the cluster after " + ROUNDS
+                                + " rounds",
+                        "list the files, commands and objects that the check needs in Check.reads, and ask for the same ones on every call"));
     }
 
     private void readFurther(Check check, Fleet fleet) throws InterruptedException {

@@ -8,6 +8,7 @@ public record Serving(String host, String step) implements JsonDocument, Event {
     @Override
     public String toString() {
         return host + ": " + step
-                + ": until this apply finishes, this host and possibly others forward binaries and images to other hosts through a second sshd at port " + Handover.PORT + ". To turn that off, use --no-handover or Ssh.withoutHandover()";
+                + ": until this apply finishes, this host and possibly others forward binaries and images to other hosts through a second sshd at port "
+                + Handover.PORT + ". To turn that off, use --no-handover or Ssh.withoutHandover()";
     }
 }

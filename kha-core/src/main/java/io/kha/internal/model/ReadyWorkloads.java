@@ -28,8 +28,9 @@ import java.util.stream.Stream;
 public final class ReadyWorkloads {
     public static final String CONDITION = "io.kha/ReadyAsBefore";
 
-    public static final String REMEDY =
-            Remedy.MAKE_ROOM.in(Wording.COMMAND) + ", or raise maintenance.drainTimeout if the pods only need more time, or stop waiting for them with `kubectl annotate nodes --all " + NodeRoles.READY_BEFORE + "-`";
+    public static final String REMEDY = Remedy.MAKE_ROOM.in(Wording.COMMAND)
+            + ", or raise maintenance.drainTimeout if the pods only need more time, or stop waiting for them with `kubectl annotate nodes --all "
+            + NodeRoles.READY_BEFORE + "-`";
 
     /** The kinds that keep a number of pods ready, with their lists. */
     private static final Map<String, String> LISTS = Map.of(

@@ -120,8 +120,10 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
                 .filter(stored ->
                         given.at(VERSIONS).isArray() && version(stored.asText()).isMissingNode())
                 .findFirst()
-                .map(stored ->
-                        refused(addon, source, "the new CRD lacks the version " + stored.asText() + ", which is in status.storedVersions"));
+                .map(stored -> refused(
+                        addon,
+                        source,
+                        "the new CRD lacks the version " + stored.asText() + ", which is in status.storedVersions"));
     }
 
     public Decision refused(String addon, String source, String why) {

@@ -90,8 +90,7 @@ public record DryRun(String target, String contentType, String body) {
                 ? Optional.empty()
                 : Optional.of(Decision.refused(
                         "add-on " + addon,
-                        object + " would get new values in " + Lists.few(fields)
-                                + ", but these fields are immutable",
+                        object + " would get new values in " + Lists.few(fields) + ", but these fields are immutable",
                         "revert that change; or " + remedy + ", then plan again"));
     }
 

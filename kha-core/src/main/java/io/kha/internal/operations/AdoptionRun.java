@@ -159,11 +159,12 @@ public record AdoptionRun(Engine engine, Cluster entry) {
     private static Cluster withTimer(Cluster cluster, Seen master, Consumer<Problem> warnings) {
         var timer = TimerFiles.found(master);
         if (timer.isPresent() && cluster.etcd().existing().isPresent()) {
-            warnings.accept(Problem.warning(
-                    "maintenance.snapshots",
-                    "the definition has no snapshot timer, because it treats etcd as an existing one that kha does not manage. The members have "
-                            + timer.get(),
-                    "add the snapshot timer when you let kha manage etcd, because otherwise an apply deletes the snapshots"));
+            warnings.accept(
+                    Problem.warning(
+                            "maintenance.snapshots",
+                            "the definition has no snapshot timer, because it treats etcd as an existing one that kha does not manage. The members have "
+                                    + timer.get(),
+                            "add the snapshot timer when you let kha manage etcd, because otherwise an apply deletes the snapshots"));
             return cluster;
         }
         return timer.map(found -> cluster.with(c -> c.maintenance(m -> m.snapshots(found))))

@@ -204,7 +204,8 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             }
             return bytes;
         } catch (IOException | UnknownRead e) {
-            throw ErrorCode.BACKUP_PROBLEM.exception("no complete backup was written to the stream: " + e.getMessage(), e);
+            throw ErrorCode.BACKUP_PROBLEM.exception(
+                    "no complete backup was written to the stream: " + e.getMessage(), e);
         }
     }
 

@@ -168,8 +168,8 @@ public record ClusterJob(
                 .filter(it -> !it.isEmpty())
                 .orElseGet(() -> bySteps(plan));
         var arguments = name.subList(1, name.size());
-        Supplier<KhaException> unknown =
-                () -> ErrorCode.INVALID_FILE.exception("the saved plan is for a kind of operation that this kha does not know ("
+        Supplier<KhaException> unknown = () -> ErrorCode.INVALID_FILE.exception(
+                "the saved plan is for a kind of operation that this kha does not know ("
                         + Shown.plain(String.join(" ", name)) + "): plan again");
         return switch (name.get(0)) {
             case APPLY -> apply(recipe, inventory.get(), absent);

@@ -170,7 +170,9 @@ public record Credentials(Engine engine, Cluster cluster) {
         }
         var names = HostNames.of(cluster, absent);
         engine.carryOut(
-                cluster, ClusterJob.apply(RequestsMade.recipe(), Inventory.EMPTY, names), "no certificate signing request was created");
+                cluster,
+                ClusterJob.apply(RequestsMade.recipe(), Inventory.EMPTY, names),
+                "no certificate signing request was created");
         var fleet = engine.read(cluster, cluster.hosts(), host -> RequestsMade.reads(host, cluster));
         var silent = cluster.hosts().stream()
                 .filter(host -> !fleet.answers(host) && !names.contains(host.name()))

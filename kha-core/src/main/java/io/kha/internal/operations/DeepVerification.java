@@ -237,7 +237,9 @@ public final class DeepVerification {
     }
 
     private void remove(ProbeObjects objects) throws InterruptedException {
-        var remedy = "the next deep verification deletes them; or run `kubectl -n kube-system delete pod,service,networkpolicy -l " + ProbeObjects.LABEL + "`";
+        var remedy =
+                "the next deep verification deletes them; or run `kubectl -n kube-system delete pod,service,networkpolicy -l "
+                        + ProbeObjects.LABEL + "`";
         try {
             try {
                 objects.delete();
@@ -255,8 +257,8 @@ public final class DeepVerification {
                 findings.warning(
                         CLEANUP,
                         "",
-                        left.size() + " of kha's test objects were not deleted within " + STOP.toSeconds() + " s, such as "
-                                + left.get(0),
+                        left.size() + " of kha's test objects were not deleted within " + STOP.toSeconds()
+                                + " s, such as " + left.get(0),
                         "check the kubelets of their nodes; " + remedy);
             }
         } catch (KhaException e) {

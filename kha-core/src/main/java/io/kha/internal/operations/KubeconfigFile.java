@@ -143,7 +143,8 @@ public final class KubeconfigFile {
                                 .noneMatch(key -> field(field(other, "cluster"), key)
                                         .equals(field(field(cluster, "cluster"), key))))) {
             throw ErrorCode.OTHER_CLUSTER.exception(file + " has another cluster named " + name
-                    + ", and was not changed: name another file, or first run `kubectl config delete-cluster " + name + "`");
+                    + ", and was not changed: name another file, or first run `kubectl config delete-cluster " + name
+                    + "`");
         }
         all.putIfAbsent("apiVersion", "v1");
         all.putIfAbsent("kind", "Config");

@@ -181,8 +181,9 @@ public final class RehearsalRun {
         }
         var missing = contents.missingKeys(cluster);
         if (!missing.isEmpty()) {
-            failures.add("the definition lacks an encryption key for the backup's Secrets (" + String.join(", ", missing)
-                    + "): add the keys that were in use when the backup was made to encryptionKeys");
+            failures.add(
+                    "the definition lacks an encryption key for the backup's Secrets (" + String.join(", ", missing)
+                            + "): add the keys that were in use when the backup was made to encryptionKeys");
         }
         var differences = contents.differences(cluster).values();
         if (!differences.isEmpty()) {

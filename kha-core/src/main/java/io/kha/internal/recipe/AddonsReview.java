@@ -45,7 +45,8 @@ final class AddonsReview {
                     && (!(addon instanceof Chart chart) || Releases.isOnlyChangedByHand(chart, fleet))) {
                 plan.postpone(
                         step,
-                        "the add-on " + addon.name() + " was changed by hand, and kha leaves it unchanged while hosts join",
+                        "the add-on " + addon.name()
+                                + " was changed by hand, and kha leaves it unchanged while hosts join",
                         "to keep the change, put it into the add-on; to undo it, apply " + Remedy.NEW_PLAN.in(fleet)
                                 + " afterwards, and confirm that loss");
             }

@@ -76,7 +76,8 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
         }
         return (changes(step) && !step.open())
                         || plan.steps().stream().noneMatch(other -> changes(other) && !other.open())
-                ? Optional.of(WorkText.topic(step) + ": " + step.reason().replaceFirst(Shown.BREAK + ".*", "; and more"))
+                ? Optional.of(
+                        WorkText.topic(step) + ": " + step.reason().replaceFirst(Shown.BREAK + ".*", "; and more"))
                 : Optional.empty();
     }
 

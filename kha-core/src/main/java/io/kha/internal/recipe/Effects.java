@@ -108,7 +108,9 @@ final class Effects {
                             .isPresent();
             Stream.concat(ops.stream().flatMap(op -> acts(op, host)), declared(placement, host, ops))
                     .filter(act -> hosts.runs(host) || act.verb().equals("wipe"))
-                    .map(act -> undecided && act.verb().equals("apply") && !newWorkloads.contains(act.object()) ? new Act("compare", act.object()) : act)
+                    .map(act -> undecided && act.verb().equals("apply") && !newWorkloads.contains(act.object())
+                            ? new Act("compare", act.object())
+                            : act)
                     .forEach(act -> found.computeIfAbsent(act, any -> new LinkedHashSet<>())
                             .addAll(affected(act, placement, host)));
         }
@@ -120,7 +122,10 @@ final class Effects {
 
     private List<String> affected(Act act, @Nullable Placement placement, Host host) {
         return act.verb().equals("drain") && placement != null && placement.step() instanceof Destructive step
-                ? step.drained(host, plan.fleet()).stream().filter(node -> !hasLeft(node)).map(Host::name).toList()
+                ? step.drained(host, plan.fleet()).stream()
+                        .filter(node -> !hasLeft(node))
+                        .map(Host::name)
+                        .toList()
                 : List.of(host.name());
     }
 
@@ -136,7 +141,10 @@ final class Effects {
         var workload = WORKLOAD.matcher(request.path());
         var read = new Read.Api(request.path().replaceFirst("\\?.*", ""));
         if (workload.matches()
-                && Known.orElse(() -> ApiLists.object(PlannedFleet.advisory(plan.fleet()), read).isEmpty(), false)) {
+                && Known.orElse(
+                        () -> ApiLists.object(PlannedFleet.advisory(plan.fleet()), read)
+                                .isEmpty(),
+                        false)) {
             newWorkloads.add(workload.group(1) + "/" + workload.group(2));
         }
     }

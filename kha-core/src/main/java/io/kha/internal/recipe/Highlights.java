@@ -34,9 +34,7 @@ public final class Highlights {
             return List.of();
         }
         var hosts = new PlanHosts(plan.fleet());
-        var purpose = RenewalRecipe.is(plan.recipe())
-                ? Purpose.RENEWAL
-                : Purpose.of(plan, hosts, applies);
+        var purpose = RenewalRecipe.is(plan.recipe()) ? Purpose.RENEWAL : Purpose.of(plan, hosts, applies);
         var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : List.<Highlight>of();
         return refused ? changes : Lists.concat(purpose, changes, Effects.of(plan, hosts));
     }
@@ -53,11 +51,14 @@ public final class Highlights {
             if (refused) {
                 return List.of();
             }
-            if (history.newest().filter(entry -> entry.operation().equals("build")).isPresent()) {
+            if (history.newest()
+                    .filter(entry -> entry.operation().equals("build"))
+                    .isPresent()) {
                 return resumed(history, plan.fleet());
             }
             var seen = seenOnHosts(plan, hosts);
-            var none = said("unrecorded", "no apply is recorded yet, so kha can only compare the definition with the hosts");
+            var none = said(
+                    "unrecorded", "no apply is recorded yet, so kha can only compare the definition with the hosts");
             return Lists.concat(
                     seen, unfinished.isEmpty() ? List.of(none) : unfinished, seen.isEmpty() ? drift.due() : List.of());
         }
@@ -80,7 +81,9 @@ public final class Highlights {
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
         } else if (!last.build().equals(Build.current())) {
             all.add(said(
-                    "kha", "the last revision was applied by kha " + last.build() + "; this version may write different files"));
+                    "kha",
+                    "the last revision was applied by kha " + last.build()
+                            + "; this version may write different files"));
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
         } else {
             all.addAll(edits.isEmpty() ? drift.withoutEdits() : drift.beside(edits));

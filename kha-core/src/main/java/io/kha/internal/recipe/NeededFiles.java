@@ -150,10 +150,13 @@ public final class NeededFiles {
                 .collect(Collectors.joining(", "));
         return Problem.warning(
                 "downloads.digests",
-                "some downloads have no pinned digest. This affects " + Lists.few(files.stream().map(ReleaseFile::toString).toList()) + ". The site's checksum files detect corruption, but not tampering",
+                "some downloads have no pinned digest. This affects "
+                        + Lists.few(files.stream().map(ReleaseFile::toString).toList())
+                        + ". The site's checksum files detect corruption, but not tampering",
                 entries.isEmpty()
                         ? "plan on real hosts to see the digests, because a simulation downloads nothing"
-                        : "verify these digests, then add them under `downloads.digests` in the definition: " + entries);
+                        : "verify these digests, then add them under `downloads.digests` in the definition: "
+                                + entries);
     }
 
     private static String listed(List<ReleaseFile> files) {

@@ -46,8 +46,7 @@ final class PlanHosts {
             return names.size() + " " + noun + "s";
         }
         var host = named(names.get(0));
-        return host.equals(Fleet.API)
-                ? "the API" : host.name();
+        return host.equals(Fleet.API) ? "the API" : host.name();
     }
 
     /** A host as the definition has it, which is by its address unless it gives a name. */

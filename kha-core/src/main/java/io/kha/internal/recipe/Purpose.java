@@ -17,7 +17,8 @@ import java.util.List;
 
 /** What a plan is for, unless it brings a running cluster to its definition. */
 final class Purpose {
-    static final List<Highlight> RENEWAL = said("renew", "renews certificates, and leaves changes in the definition for a later apply");
+    static final List<Highlight> RENEWAL =
+            said("renew", "renews certificates, and leaves changes in the definition for a later apply");
 
     private Purpose() {}
 
@@ -34,9 +35,7 @@ final class Purpose {
             return said("reset", "resets the whole cluster");
         }
         if (StepId.RESET_HOST.isAmong(steps) || StepId.RESET_NODES.isAmong(steps)) {
-            return said(
-                    "reset",
-                    "removes hosts from the cluster; the next apply rejoins any that are still defined");
+            return said("reset", "removes hosts from the cluster; the next apply rejoins any that are still defined");
         }
         if (StepId.RESTORE_UNDONE.isAmong(steps)) {
             return said("restore", "undoes a restore: etcd returns to its data from before the restore");
@@ -62,7 +61,10 @@ final class Purpose {
                 .orElse(List.of());
         return names.isEmpty()
                 ? List.of()
-                : said("restore", "drops the nodes that are no longer defined; keep them powered off: " + String.join(", ", names));
+                : said(
+                        "restore",
+                        "drops the nodes that are no longer defined; keep them powered off: "
+                                + String.join(", ", names));
     }
 
     private static String work(Rotation stage) {

@@ -91,7 +91,8 @@ record RepairReview(Draft plan, Fleet fleet) {
         } else if (!drained.isEmpty() && StepId.REPAIR_ENDED.isAmong(plan.steps())) {
             problems.add(Problem.error(
                     WHERE,
-                    drained.get(0) + " would be drained before these repaired nodes are uncordoned: " + Repairs.ending(fleet),
+                    drained.get(0) + " would be drained before these repaired nodes are uncordoned: "
+                            + Repairs.ending(fleet),
                     "finish their repair first, and take " + drained.get(0) + " out for repair in the next apply"));
         }
         if (!drained.isEmpty()

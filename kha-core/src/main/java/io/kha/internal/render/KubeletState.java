@@ -46,11 +46,12 @@ public final class KubeletState {
                 .toList();
         return kept.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
-                        node.name(),
-                        "the definition changes a kubelet directory that holds a running node's pod volumes or certificates: "
-                                + String.join(", ", kept),
-                        "keep the flag as it was, because the directory can change only when the host is reset and joins again"));
+                : Optional.of(
+                        Decision.refused(
+                                node.name(),
+                                "the definition changes a kubelet directory that holds a running node's pod volumes or certificates: "
+                                        + String.join(", ", kept),
+                                "keep the flag as it was, because the directory can change only when the host is reset and joins again"));
     }
 
     public static List<String> files(Cluster cluster) {

@@ -46,7 +46,8 @@ public final class CommandShell extends ProcessShell {
     /** Returns this shell if the host answers and gets the client's input; otherwise closes it. */
     public CommandShell reached() throws InterruptedException {
         try (var pipe = start("exec cat")) {
-            var failure = "the command that connects to the host does not pass its standard input on (docker exec needs -i; ssh must not have -n)";
+            var failure =
+                    "the command that connects to the host does not pass its standard input on (docker exec needs -i; ssh must not have -n)";
             await(pipe, MARK + "\n", limit, failure, said -> pipe.lost() ? Kind.UNREACHABLE : Kind.PROTOCOL);
             return this;
         } catch (InterruptedException | RuntimeException e) {
@@ -88,7 +89,9 @@ public final class CommandShell extends ProcessShell {
             marked = reading.get(time.toMillis(), TimeUnit.MILLISECONDS) == '\n';
             if (!marked) {
                 throw new TransportException(
-                        Kind.PROTOCOL, name(), "the command that connects to the host uses a terminal, which changes bytes: remove its option -t");
+                        Kind.PROTOCOL,
+                        name(),
+                        "the command that connects to the host uses a terminal, which changes bytes: remove its option -t");
             }
         } catch (ExecutionException | TimeoutException e) {
             var late = e instanceof TimeoutException ? " within " + time.toSeconds() + " s" : "";

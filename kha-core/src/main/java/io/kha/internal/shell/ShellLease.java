@@ -65,8 +65,8 @@ final class ShellLease implements Lease {
                     throw new TransportException(
                             Kind.HELD,
                             host,
-                            "another run holds the lock that kha takes on this host: " + (f.length > 1 ? f[1] : "unknown") + ", for " + f[0]
-                                    + " s now");
+                            "another run holds the lock that kha takes on this host: "
+                                    + (f.length > 1 ? f[1] : "unknown") + ", for " + f[0] + " s now");
                 }
                 case "passed" ->
                     throw new TransportException(
@@ -87,7 +87,10 @@ final class ShellLease implements Lease {
             }
         }
         throw new TransportException(
-                Kind.TIMEOUT, host, "no answer from the host to kha's request to lock it against other runs within " + limit.toSeconds() + " s");
+                Kind.TIMEOUT,
+                host,
+                "no answer from the host to kha's request to lock it against other runs within " + limit.toSeconds()
+                        + " s");
     }
 
     @Override

@@ -52,7 +52,9 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
         }
         if (text.matches("[\\w./~][^\\r\\n]*") && !text.contains(": ")) { // not shown: a URL may have a password
             return new GivenManifest(
-                    "", "", "the manifest's text looks like a name, not like YAML. Pass a file as a Path, and a URL as a URI");
+                    "",
+                    "",
+                    "the manifest's text looks like a name, not like YAML. Pass a file as a Path, and a URL as a URI");
         }
         return checked("", GivenText.unmarked(text.endsWith("\n") ? text : text + "\n"));
     }
@@ -99,8 +101,8 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                     .toList();
             for (var file : manifests) { // first, because its patches are no whole objects
                 if (file.getFileName().toString().startsWith("kustomization.")) {
-                    var trouble =
-                            "the directory has " + file.getFileName() + ", but kha does not run kustomize and accepts only the output of kustomize";
+                    var trouble = "the directory has " + file.getFileName()
+                            + ", but kha does not run kustomize and accepts only the output of kustomize";
                     return new GivenManifest(source, "", trouble);
                 }
             }

@@ -39,14 +39,18 @@ class ForeignKeysTest {
     @Test
     void everyTargetIsInTheSchema() {
         var top = Shape.of(Stream.of(Settings.CLUSTER.schema()));
-        ForeignKeys.ROWS.stream().flatMap(row -> row.advice().targets().stream()).forEach(target -> {
-            var shape = top;
-            for (var part : target.split("\\.", -1)) {
-                var key = part.replace("[]", "");
-                assertTrue(shape.knows(key), target);
-                shape = part.equals(key) ? shape.field(key) : shape.field(key).item();
-            }
-        });
+        ForeignKeys.ROWS.stream()
+                .flatMap(row -> row.advice().targets().stream())
+                .forEach(target -> {
+                    var shape = top;
+                    for (var part : target.split("\\.", -1)) {
+                        var key = part.replace("[]", "");
+                        assertTrue(shape.knows(key), target);
+                        shape = part.equals(key)
+                                ? shape.field(key)
+                                : shape.field(key).item();
+                    }
+                });
     }
 
     @ParameterizedTest

@@ -206,7 +206,10 @@ class ImageCacheTest {
         var name = registry.name() + "/few:1";
         refused(() -> cache(network).pull(name, BOTH), "only for linux/amd64, linux/s390x, not for linux/arm64");
         refused(() -> cache(network).pull(name + "-s390x", AMD64), "only for linux/s390x, not for linux/amd64");
-        refused(() -> cache(network).pull(name + "0", AMD64), "cannot pull " + name + "0", "the registry has no such image");
+        refused(
+                () -> cache(network).pull(name + "0", AMD64),
+                "cannot pull " + name + "0",
+                "the registry has no such image");
         refused(() -> cache(QUICK).pull(name, AMD64), "refuses access", "whether it needs credentials");
         var wrong = QUICK.login(URI.create("https://" + registry.name()), new RegistryLogin("me", Secret.of("no")));
         refused(() -> cache(wrong).pull(name, AMD64), "refuses access", "and the credentials");

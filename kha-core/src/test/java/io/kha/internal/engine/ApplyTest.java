@@ -106,7 +106,9 @@ class ApplyTest {
         try (var kha = bench.kha(on("m1", vain), on("m1", file("/opt/next", "x")))) {
             var failed = failed(kha, kha.plan(bench.cluster));
             assertEquals("in/vain", failed.failure().step());
-            assertTrue(failed.failure().said().contains("the step still finds something to change after it was applied: still absent"));
+            assertTrue(failed.failure()
+                    .said()
+                    .contains("the step still finds something to change after it was applied: still absent"));
             assertEquals(0, failed.changes());
             assertEquals(2, failed.remaining().changes(), "what is not proven is not done");
         }
@@ -425,7 +427,9 @@ class ApplyTest {
         try (var kha = bench.kha(on("m1", waiting(1000)))) {
             var failed = (Outcome.Failed) kha.apply(kha.plan(bench.cluster));
             assertTrue(
-                    failed.failure().said().contains("the step still finds something to change after it was applied: not ready"),
+                    failed.failure()
+                            .said()
+                            .contains("the step still finds something to change after it was applied: not ready"),
                     failed::toString);
             assertEquals(11, bench.log().size(), "once, and ten times again");
         }

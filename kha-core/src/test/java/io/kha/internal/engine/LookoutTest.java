@@ -100,9 +100,7 @@ class LookoutTest implements Transport {
                 new Op.WriteFile("/etc/shop", "0600", "root:root", Content.of(Secret.of("correct-horse-battery"))),
                 new Op.Unit("shop.service", Op.Unit.Action.RESTART),
                 new Op.Await("orders are taken", List.of("false"), Duration.ofMinutes(3), Duration.ofSeconds(1)));
-        assertTrue(
-                failure.said().contains("shop on m1 keeps crashing:\n  cannot log in with ******"),
-                failure::said);
+        assertTrue(failure.said().contains("shop on m1 keeps crashing:\n  cannot log in with ******"), failure::said);
         assertEquals("fix the cause shown above" + AGAIN, failure.remedy());
     }
 

@@ -262,7 +262,11 @@ class PlanTest {
             assertEquals(List.of(), bench.log());
 
             var without = kha.plan(bench.cluster, "m2");
-            assertTrue(without.diff().matches("(?s).*warning\\[host-left-out]: the host is left out as requested[^\n]*\n  --> m2\n.*"), without.diff());
+            assertTrue(
+                    without.diff()
+                            .matches(
+                                    "(?s).*warning\\[host-left-out]: the host is left out as requested[^\n]*\n  --> m2\n.*"),
+                    without.diff());
             assertEquals(
                     Set.of("m2"), Plan.read(bench.cluster, without.toJson()).absent());
             assertInstanceOf(Outcome.Applied.class, kha.apply(without));

@@ -302,7 +302,11 @@ class SavedPlanTest {
         var own = on("m2", file("/opt/b", "y"));
         var json = saved(CURIOUS, own);
         if (saved) {
-            refused(json, "file/opt/b", "the plan has steps that the recipe (the list of steps that this kha can run) does not have: file/opt/b", CURIOUS);
+            refused(
+                    json,
+                    "file/opt/b",
+                    "the plan has steps that the recipe (the list of steps that this kha can run) does not have: file/opt/b",
+                    CURIOUS);
             return;
         }
         try (var kha = bench.kha(CURIOUS, own);

@@ -93,7 +93,8 @@ class ThreadsTest {
                             refused.add(assertThrows(KhaException.class, verb).getMessage()));
             kha.apply(kha.plan(cluster), listener).orThrow();
             assertEquals(
-                    Set.of("an event listener in your Java code called kha during a run; call kha after the run has finished"),
+                    Set.of(
+                            "an event listener in your Java code called kha during a run; call kha after the run has finished"),
                     Set.copyOf(refused));
             assertTrue(kha.plan(cluster).isEmpty());
         }

@@ -222,8 +222,8 @@ class HandedFileTest {
         new Writer(2).install();
 
         assertEquals(
-                List.of("this host cannot forward files to other hosts: sshd does not listen on port 10222 of " + network
-                        + 1),
+                List.of("this host cannot forward files to other hosts: sshd does not listen on port 10222 of "
+                        + network + 1),
                 warnings);
         assertEquals(List.of(), first.left());
     }

@@ -72,7 +72,9 @@ class ShellLeaseTest {
             var e = assertThrows(TransportException.class, () -> second.lease("bob", false));
             assertEquals(Kind.HELD, e.kind());
             assertTrue(
-                    e.getMessage().matches("here: another run holds the lock that kha takes on this host: alice with a line, for \\d+ s now.*"),
+                    e.getMessage()
+                            .matches(
+                                    "here: another run holds the lock that kha takes on this host: alice with a line, for \\d+ s now.*"),
                     e.getMessage());
             mine.close();
             try (var theirs = second.lease("bob", false)) {

@@ -250,7 +250,9 @@ class WorkflowsTest {
         assertTrue(result.failed.get("precious").contains("waits for an approval"), result::toString);
         var state = workflows.state("precious");
         assertEquals(Phase.WAITING, state.phase);
-        assertTrue(state.proposal.summary().contains("Destroys: default/debug on ip-10-0-0-21: "), state.proposal::summary);
+        assertTrue(
+                state.proposal.summary().contains("Destroys: default/debug on ip-10-0-0-21: "),
+                state.proposal::summary);
 
         // Neither the same upgrade once more nor a nightly run takes the place of the approval.
         assertEquals(

@@ -116,8 +116,8 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
         var names = new LinkedHashMap<String, String>();
         unnamed.stream().distinct().forEach(it -> names.merge(it.what(), it.name(), (a, b) -> a + ", " + b));
         var what = "kha did not run Helm for the chart " + chart.name()
-                            + ", because it would delete objects or data that the plan did not list: "
-                            + names.entrySet().stream()
+                + ", because it would delete objects or data that the plan did not list: "
+                + names.entrySet().stream()
                         .map(it -> it.getValue() + " (" + it.getKey() + ")")
                         .collect(Collectors.joining("; "));
         var remedy =
@@ -160,8 +160,7 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
         if (!foreign.is("deployed") && !foreign.is("failed")) {
             return Decision.refused(
                     "addons",
-                    release + " has the status " + foreign.status()
-                            + ", left by a Helm command that kha did not start",
+                    release + " has the status " + foreign.status() + ", left by a Helm command that kha did not start",
                     "wait until that Helm command has finished; if it was killed, run `kubectl -n "
                             + chart.namespace() + " delete secret sh.helm.release.v1." + chart.name() + ".v"
                             + foreign.number() + "`");

@@ -40,7 +40,11 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
     private final Chart chart;
 
     ChartObjects(Chart chart) {
-        super(StepId.CHART_OBJECTS, chart.name(), "the chart " + chart.name() + " has no manual changes", List.of(Revision.ALL));
+        super(
+                StepId.CHART_OBJECTS,
+                chart.name(),
+                "the chart " + chart.name() + " has no manual changes",
+                List.of(Revision.ALL));
         this.chart = chart;
     }
 

@@ -41,11 +41,12 @@ public final class ChartPorts {
         return wasDue(chart, fleet)
                 ? taken(chart, fleet)
                         .findFirst()
-                        .map(problem -> Decision.refused(
-                                problem.where(),
-                                problem.what(),
-                                problem.remedy()
-                            + " in the chart's values, and apply at once, because Helm has already installed these pods"))
+                        .map(
+                                problem -> Decision.refused(
+                                        problem.where(),
+                                        problem.what(),
+                                        problem.remedy()
+                                                + " in the chart's values, and apply at once, because Helm has already installed these pods"))
                 : Optional.empty();
     }
 

@@ -16,7 +16,8 @@ import java.util.List;
 
 /** {@code charts/rendered}: if several charts change, or objects may move into one, it is known which objects these give, before anything is deleted. */
 final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
-    private static final String WHY = "the charts are rendered to find out what their upgrades delete, and which objects move into them";
+    private static final String WHY =
+            "the charts are rendered to find out what their upgrades delete, and which objects move into them";
 
     private final boolean inRestore;
 

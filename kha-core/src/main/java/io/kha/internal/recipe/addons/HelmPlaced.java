@@ -54,8 +54,9 @@ final class HelmPlaced extends NamedStep implements MaintenanceStep {
             makes.put(Helm.RUN, RunState.ABSENT);
             ops.add(NeededOps.command(List.of("rm", "-rf", Helm.FOLDER), Duration.ofMinutes(1), makes));
         }
-        var reason =
-                ops.isEmpty() ? "the Helm binary is missing or differs" : "Helm is still running from an interrupted apply";
+        var reason = ops.isEmpty()
+                ? "the Helm binary is missing or differs"
+                : "Helm is still running from an interrupted apply";
         if (given) {
             var helm = Machine.files(seen, fleet.inventory()).programs().get(Charts.HELM);
             ops.addAll(NeededOps.file(seen, Helm.PROGRAM, "0755", Objects.requireNonNull(helm)));

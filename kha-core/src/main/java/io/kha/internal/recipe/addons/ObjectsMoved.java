@@ -24,7 +24,10 @@ final class ObjectsMoved extends FixedReadsStep implements MaintenanceStep {
 
     /** @param inRestore whether the releases are a backup's, which no plan knows */
     ObjectsMoved(boolean inRestore) {
-        super(StepId.CHARTS_OBJECTS_MOVED, "moved objects are handed over to their charts", List.of(Read.file(Helm.PROGRAM)));
+        super(
+                StepId.CHARTS_OBJECTS_MOVED,
+                "moved objects are handed over to their charts",
+                List.of(Read.file(Helm.PROGRAM)));
         this.inRestore = inRestore;
     }
 

@@ -28,7 +28,7 @@ public final class OlderCharts {
                 warnings.add(Problem.warning(
                         "add-on " + chart.name(),
                         "the chart is downgraded from " + Shown.plain(installed) + " to " + Shown.plain(wanted)
-                            + ". The older version may not read the data that the newer one has written",
+                                + ". The older version may not read the data that the newer one has written",
                         "check that the definition and the chart are the current ones"));
             }
         }

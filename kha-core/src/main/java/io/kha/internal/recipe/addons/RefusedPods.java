@@ -98,8 +98,8 @@ public final class RefusedPods {
                 .map(chart -> Problem.warning(
                         "add-on " + chart.name(),
                         "the pod security standard " + admission(fleet).level(chart.namespace())
-                            + " is enforced in the namespace " + chart.namespace()
-                            + ", and only the apply can tell whether the chart's pods meet it",
+                                + " is enforced in the namespace " + chart.namespace()
+                                + ", and only the apply can tell whether the chart's pods meet it",
                         "if the chart's pods, or pods that they start, need more privileges, " + REMEDY))
                 .toList();
     }

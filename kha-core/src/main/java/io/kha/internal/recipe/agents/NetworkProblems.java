@@ -75,7 +75,8 @@ public final class NetworkProblems {
                         .limit(1)
                         .map(host -> Problem.error(
                                 "network",
-                                "Cilium would assign pod addresses from " + pool + ", which would make " + host.name() + " unreachable",
+                                "Cilium would assign pod addresses from " + pool + ", which would make " + host.name()
+                                        + " unreachable",
                                 "write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList; or select Cilium by name, so that kha sets this value: "
                                         + Remedy.NETWORK_CILIUM.in(cluster))));
     }
@@ -111,10 +112,11 @@ public final class NetworkProblems {
         return fleet.cluster().addons().all().stream()
                 .filter(addon ->
                         !fleet.cluster().network().name().equals("none") && isApplied(addon) && isNetwork(addon))
-                .map(addon -> Problem.warning(
-                        "add-on " + addon.name(),
-                        "this add-on is a second CNI plugin, in addition to the network setting. Pods use the plugin whose configuration file sorts first",
-                        "unless the two plugins are set up to run together, remove the add-on or move it to the network setting"));
+                .map(
+                        addon -> Problem.warning(
+                                "add-on " + addon.name(),
+                                "this add-on is a second CNI plugin, in addition to the network setting. Pods use the plugin whose configuration file sorts first",
+                                "unless the two plugins are set up to run together, remove the add-on or move it to the network setting"));
     }
 
     private static boolean isNetwork(Addon addon) {

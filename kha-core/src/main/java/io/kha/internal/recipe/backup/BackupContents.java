@@ -175,8 +175,8 @@ public record BackupContents(
                 .orElseThrow(
                         () -> ErrorCode.BACKUP_PROBLEM.exception(
                                 "no backup was made, because a restore would need "
-                            + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
-                            + " does not have as a regular file. No other reachable master has all keys. Put the file there, and make the backup again"));
+                                        + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
+                                        + " does not have as a regular file. No other reachable master has all keys. Put the file there, and make the backup again"));
     }
 
     private static List<String> lacking(Seen master, Cluster cluster) {

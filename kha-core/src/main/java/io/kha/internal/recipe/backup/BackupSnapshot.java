@@ -103,7 +103,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                         knownCause
                                 .get()
                                 .orElseGet(() -> "no etcd member is healthy, so a backup could be out of date: "
-                            + SurvivingMembers.repair(fleet)
+                                        + SurvivingMembers.repair(fleet)
                                                 .map(repair -> repair + "; or save a member's data as it is, with "
                                                         + Remedy.BACKUP_FROM.in(
                                                                 fleet,

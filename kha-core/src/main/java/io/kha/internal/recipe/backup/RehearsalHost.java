@@ -126,7 +126,7 @@ public record RehearsalHost(Host master, Cluster cluster, Inventory inventory) {
             long needed = 2 * sent + DATABASE_COPIES * (bytes >> 20) + PROGRAMS_MIB;
             if (memory(fleet) < needed) {
                 return Optional.of("it has " + memory(fleet) + " MiB of memory available, and " + needed
-                            + " MiB are needed: free or add memory");
+                        + " MiB are needed: free or add memory");
             }
             return free(fleet, 2) >= sent + SPARE_MIB
                     ? Optional.empty()

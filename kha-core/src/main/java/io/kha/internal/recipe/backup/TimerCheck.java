@@ -107,8 +107,8 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
         }
         var said = seen.get(SAID).out().strip();
         var what = state + ", and the timer's last run has failed" + (said.isEmpty() ? "" : ": " + said);
-        var remedy = "fix the cause, which `journalctl -u " + SERVICE
-                            + "` shows in full. Then wait for the timer, or " + again;
+        var remedy = "fix the cause, which `journalctl -u " + SERVICE + "` shows in full. Then wait for the timer, or "
+                + again;
         return Optional.of(recent ? warning(host, what, remedy) : error(host, what, remedy));
     }
 }

@@ -56,7 +56,8 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
                         "the timer is missing, stopped, or was set for another definition or by another kha version",
                         set(timer, seen, fleet)))
                 .orElseGet(() -> Decision.of(
-                        "the definition has no scheduled snapshots for this host", deletes ? TimerFiles.removed(seen) : List.of()));
+                        "the definition has no scheduled snapshots for this host",
+                        deletes ? TimerFiles.removed(seen) : List.of()));
     }
 
     @Override

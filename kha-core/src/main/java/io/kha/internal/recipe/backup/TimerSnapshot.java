@@ -87,7 +87,7 @@ public record TimerSnapshot(SnapshotName name, Host member) {
         var masters = ClusterIdentity.of(master);
         if (own.id().isEmpty() || !own.id().equals(masters.id())) {
             throw refused("it belongs to another cluster (" + own + ") than " + master.host() + " (" + masters
-                            + "): choose a snapshot of this cluster");
+                    + "): choose a snapshot of this cluster");
         }
         if (kept.isEmpty() && !seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
             throw refused(

@@ -11,7 +11,9 @@ public enum Outage {
             "power off all former hosts of the cluster that are not in the definition"),
     /** In place of that where no master has an apiserver. */
     RESTORE_WITHOUT_API("this plan reverts every change since the backup", RESTORE.remedy),
-    UNDO("this plan stops the API while etcd returns to its data from before the restore", "apply in a maintenance window"),
+    UNDO(
+            "this plan stops the API while etcd returns to its data from before the restore",
+            "apply in a maintenance window"),
     PODS_READDRESSED(
             "pods whose addresses are newer than the restored data restart, because Calico has no record of them. This happens on all nodes at once and ignores PodDisruptionBudgets. Pods with restartPolicy Never fail permanently",
             "apply in a maintenance window, and afterwards reboot the nodes that this plan leaves out"),

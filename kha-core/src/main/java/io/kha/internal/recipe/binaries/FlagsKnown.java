@@ -116,7 +116,7 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
                 return Decision.refused(
                         gates.getKey(),
                         "version " + fleet.cluster().kubernetes() + " does not accept its feature gates: "
-                            + complaint((answer.err() + answer.out()).strip()),
+                                + complaint((answer.err() + answer.out()).strip()),
                         "correct the feature gates in the definition");
             }
         }

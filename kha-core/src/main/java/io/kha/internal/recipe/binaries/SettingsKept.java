@@ -142,7 +142,7 @@ public final class SettingsKept extends NamedStep {
                         seen.host().name(),
                         "the definition changes immutable settings of the node: " + String.join(", ", changed),
                         "keep these settings; or reset first, with " + Remedy.RESET_HOSTS.in(fleet)
-                            + " to change a host's role, or with " + Remedy.RESET_CLUSTER.in(fleet)
-                            + " to change any other immutable setting");
+                                + " to change a host's role, or with " + Remedy.RESET_CLUSTER.in(fleet)
+                                + " to change any other immutable setting");
     }
 }

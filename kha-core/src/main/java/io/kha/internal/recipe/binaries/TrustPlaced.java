@@ -50,7 +50,7 @@ public final class TrustPlaced extends NamedStep {
                 return Decision.refused(
                         seen.host().name(),
                         ca.certificate() + " is another CA than "
-                            + (outside.isPresent() ? "the one in the definition's directory" : "the masters have"),
+                                + (outside.isPresent() ? "the one in the definition's directory" : "the masters have"),
                         outside.isPresent()
                                 ? "define the CAs that the cluster was built with, because kha does not change them"
                                 : "find out which CA the cluster uses, and remove the other file. kha never overwrites a CA");

@@ -45,7 +45,7 @@ public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
                                             host.name(),
                                             program + " is " + state,
                                             "read `journalctl -u " + program
-                            + "` on the host; or apply a plan, which starts a stopped unit"),
+                                                    + "` on the host; or apply a plan, which starts a stopped unit"),
                                     follows ? Sign.NEEDS_QUORUM : Sign.NONE)
                             .root(program == UnitProgram.KUBELET ? Rank.KUBELET : Rank.COMPONENT));
                 } else if (!unit.enabled().equals("enabled")) {

@@ -144,7 +144,7 @@ public final class CertificatesCheck extends NamedCheck {
                         "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
                         renewed
                                 ? renewal(fleet.cluster())
-                            + ". kha renews expired certificates over SSH, and needs no running API for that"
+                                        + ". kha renews expired certificates over SSH, and needs no running API for that"
                                 : remedy(host, path, fleet.cluster())
                                         + (isEtcds(path)
                                                         && !fleet.cluster().etcdMembers().stream()
@@ -193,8 +193,8 @@ public final class CertificatesCheck extends NamedCheck {
         }
         if (AUTHORITIES.contains(path)) {
             return "replace this CA before it expires, with the three stages of "
-                            + Remedy.ROTATE.in(cluster)
-                            + ". Every certificate that the CA signed becomes invalid when the CA expires";
+                    + Remedy.ROTATE.in(cluster)
+                    + ". Every certificate that the CA signed becomes invalid when the CA expires";
         }
         if (OutsideAuthority.outside(cluster)) {
             return OutsideAuthority.REMEDY + ". Then apply a plan";
@@ -204,7 +204,7 @@ public final class CertificatesCheck extends NamedCheck {
                 || path.equals(KubeletServing.FILE)
                 || (MASTER.contains(path) && Release.of(cluster).isMaintained())) {
             return renewal(cluster) + ". kha renews the certificate when less than "
-                            + cluster.pki().renewBefore().toDays() + " days are left";
+                    + cluster.pki().renewBefore().toDays() + " days are left";
         }
         var file = path.substring(path.lastIndexOf('/') + 1);
         var renew = Release.of(cluster).renewCertificate();

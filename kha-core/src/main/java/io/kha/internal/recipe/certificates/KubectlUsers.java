@@ -170,7 +170,7 @@ public final class KubectlUsers extends NamedStep {
                 return Decision.refused(
                         seen.host().name(),
                         "the user " + user
-                            + " should get a kubeconfig, but does not exist on the host or has no home directory",
+                                + " should get a kubeconfig, but does not exist on the host or has no home directory",
                         "create the user, or remove the name from the definition's kubectlUsers");
             }
             var owner = lines.get(0);

@@ -28,7 +28,8 @@ public final class PersonalKubeconfig {
     /** Checks what the certificate is to say. */
     public static LeafRequest request(String user, Duration life, String... groups) {
         if (life.compareTo(Duration.ofMinutes(1)) < 0 || life.toDays() > 36_500) {
-            throw new IllegalArgumentException("the certificate's lifetime must be one minute to 36500 days, not " + Shown.time(life));
+            throw new IllegalArgumentException(
+                    "the certificate's lifetime must be one minute to 36500 days, not " + Shown.time(life));
         }
         Stream.concat(Stream.of(user), Stream.of(groups))
                 .filter(name ->
@@ -46,7 +47,7 @@ public final class PersonalKubeconfig {
         var cluster = fleet.cluster();
         if (OutsideAuthority.outside(cluster)) {
             throw ErrorCode.UNSUPPORTED.exception("an external CA signs the certificates of " + cluster.name()
-                            + ": ask that CA for the user's certificate");
+                    + ": ask that CA for the user's certificate");
         }
         for (var master : fleet.answering(cluster.masters())) {
             var key = fleet.seen(master).get(KEY).secret();

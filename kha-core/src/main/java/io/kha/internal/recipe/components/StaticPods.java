@@ -155,10 +155,10 @@ public record StaticPods(Cluster cluster) implements Components {
                             file,
                             UnknownRead.Why.UNANSWERED,
                             "the manifest's command is not a list with one argument per line: "
-                            + flag.getValue()
+                                    + flag.getValue()
                                             .map(value -> "add --" + name + "=" + value)
                                             .orElse("remove --" + name)
-                            + " by hand"));
+                                    + " by hand"));
         }
         return script.defining("manifest_" + program, List.of("printf", "%s", text));
     }

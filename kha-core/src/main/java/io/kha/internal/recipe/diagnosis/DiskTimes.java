@@ -46,9 +46,9 @@ public final class DiskTimes {
                         ID,
                         host.name(),
                         "an fsync on the disk of " + folder + " takes " + (long) Math.ceil(slow)
-                            + " ms at the 99th percentile of " + millis.length + " writes, and "
-                            + Math.round(percentile(millis, 50))
-                            + " ms at the median. etcd needs the 99th percentile below " + ADVISED + " ms",
+                                + " ms at the 99th percentile of " + millis.length + " writes, and "
+                                + Math.round(percentile(millis, 50))
+                                + " ms at the median. etcd needs the 99th percentile below " + ADVISED + " ms",
                         "put that directory on a faster disk, or on one that nothing else writes to"));
     }
 

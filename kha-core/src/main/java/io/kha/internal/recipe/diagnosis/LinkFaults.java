@@ -89,7 +89,7 @@ public final class LinkFaults {
                             lost,
                             over + "; the largest that arrived had " + largest,
                             "raise the MTU of the network between them, or lower the MTU of all hosts' interfaces to "
-                            + largest));
+                                    + largest));
         } else { // TCP agrees on the smaller size
             add(
                     link,

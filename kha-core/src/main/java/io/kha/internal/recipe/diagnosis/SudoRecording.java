@@ -39,7 +39,7 @@ public final class SudoRecording {
                         ID,
                         host.name(),
                         "sudo records kha's input or output, which can contain private keys. One such recording is "
-                            + Shown.plain(file.substring(0, file.length() - TIMING.length())),
+                                + Shown.plain(file.substring(0, file.length() - TIMING.length())),
                         "give this user's rule in sudoers the tags NOLOG_INPUT and NOLOG_OUTPUT;"
                                 + " or protect the recordings like the cluster's keys"));
     }

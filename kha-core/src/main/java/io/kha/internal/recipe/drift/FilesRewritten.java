@@ -222,13 +222,14 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                         .anyMatch(it -> StaticPod.of(it, file.name()).flags().containsKey(EncryptionConfig.FLAG))) {
             return refused.apply(
                     "with a new manifest the apiserver could not read Secrets, because the definition lacks --"
-                            + EncryptionConfig.FLAG, copy);
+                            + EncryptionConfig.FLAG,
+                    copy);
         }
         return file.path().equals(NodeFile.CONFIG) && otherConfig(fleet).isEmpty()
                 ? refused.apply(
                         "no other node has it",
                         "on one node, copy the key `kubelet` of the ConfigMap kubelet-config in kube-system into this file, and plan again; without an API, run `kubeadm init phase kubelet-start --config "
-                            + Names.INIT_DOCUMENT + "` on the first master")
+                                + Names.INIT_DOCUMENT + "` on the first master")
                 : Optional.empty();
     }
 

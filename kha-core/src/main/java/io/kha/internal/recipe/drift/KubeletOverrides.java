@@ -68,7 +68,7 @@ final class KubeletOverrides implements Comparison {
                                 NodeFile.CONFIG,
                                 Drift.Kind.NOT_IN_FORCE,
                                 "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
-                            + " overrides it",
+                                        + " overrides it",
                                 "remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)"))
                 .toList();
     }

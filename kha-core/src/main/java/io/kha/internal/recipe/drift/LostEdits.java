@@ -99,7 +99,7 @@ public final class LostEdits {
                     .map(edit -> Problem.error(
                             master.name(),
                             "the plan would make Secrets unreadable: it overwrites " + edit.path() + ", in which "
-                            + edit.name() + " " + edit.verb(),
+                                    + edit.name() + " " + edit.verb(),
                             edit.howToKeep(fleet)))
                     .forEach(problems::add);
         }

@@ -56,10 +56,9 @@ final class RuntimeConfig implements Comparison {
                 .mapToObj(at -> new Drift(
                         ContainerdConfig.PATH,
                         Drift.Kind.EDITED,
-                        "was edited in line " + (at + 1)
-                            + ". kha keeps the edit, but does not copy it to new nodes",
+                        "was edited in line " + (at + 1) + ". kha keeps the edit, but does not copy it to new nodes",
                         "remove the file's first line to manage the file yourself; or move the edit into a file of "
-                            + ContainerdConfig.DROP_INS + " in system.files"))
+                                + ContainerdConfig.DROP_INS + " in system.files"))
                 .toList();
     }
 

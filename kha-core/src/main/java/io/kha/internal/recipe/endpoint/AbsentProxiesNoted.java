@@ -48,7 +48,7 @@ public final class AbsentProxiesNoted extends FixedReadsStep {
                 return Decision.refused(
                         node.name(),
                         Repairs.absence(List.of(node), cluster) + ", and its API proxy lists only the masters "
-                            + String.join(", ", known) + ", which are all being removed",
+                                + String.join(", ", known) + ", which are all being removed",
                         Repairs.wayBack(List.of(node), cluster));
             }
             if (!known.equals(masters)) {

@@ -128,8 +128,7 @@ public final class NginxRuns extends NamedStep {
                         && Roles.isMaster(seen))
                 .map(port -> Decision.refused(
                         "endpoint",
-                        "the nodes' API proxies use the port " + port
-                            + ", which cannot change in a running cluster",
+                        "the nodes' API proxies use the port " + port + ", which cannot change in a running cluster",
                         "set the port to " + port + " again"));
     }
 

@@ -52,7 +52,8 @@ public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
                 outdated.add(node.name());
                 findings.add(error(
                         node.name(),
-                        "the node's local proxy for the Kubernetes API is configured with the masters " + known + ", but the definition has " + masters,
+                        "the node's local proxy for the Kubernetes API is configured with the masters " + known
+                                + ", but the definition has " + masters,
                         "apply a plan"));
             }
         }

@@ -63,6 +63,6 @@ public final class VipTaken {
 
     static String byStranger(Cluster cluster) {
         return "a host that is not a master of this definition answers at the VIP "
-                            + cluster.endpoint().hostPort();
+                + cluster.endpoint().hostPort();
     }
 }

@@ -82,8 +82,8 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
                 return Decision.refused(
                         master.name(),
                         "the host at " + master.address()
-                            + " has nothing of the cluster installed, but a master of that name is Ready, with its etcd member at "
-                            + former,
+                                + " has nothing of the cluster installed, but a master of that name is Ready, with its etcd member at "
+                                + former,
                         "correct the address; or switch the former host off, and plan again after a minute");
             }
             Optional.ofNullable(former).ifPresent(url -> dead.putIfAbsent(url, master));

@@ -53,8 +53,7 @@ public final class EtcdAlarms {
                     check,
                     members.containsKey(id) ? members.get(id).host().name() : "",
                     "the data of etcd member " + names(List.of(id)) + " differ from the other members (alarm CORRUPT)",
-                    "take a snapshot of a member without this alarm. Then replace this member: "
-                            + replaced(id)));
+                    "take a snapshot of a member without this alarm. Then replace this member: " + replaced(id)));
         }
         return findings;
     }
@@ -104,7 +103,7 @@ public final class EtcdAlarms {
     public Optional<String> obstacleToBackup(Cluster cluster) {
         return sound().findFirst()
                 .map(host -> "no backup was made, because the data of etcd member " + names(corrupt)
-                            + " differ from the other members (alarm CORRUPT). Back up from a member without this alarm, with "
-                            + Remedy.BACKUP_FROM.in(cluster, host.name()));
+                        + " differ from the other members (alarm CORRUPT). Back up from a member without this alarm, with "
+                        + Remedy.BACKUP_FROM.in(cluster, host.name()));
     }
 }

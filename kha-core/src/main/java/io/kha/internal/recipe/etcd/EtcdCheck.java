@@ -205,8 +205,9 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                     && cluster.hosts().stream()
                             .anyMatch(it -> !fleet.answers(it)
                                     && !cluster.outForRepair().contains(it));
-            var next =
-                    absent ? "apply, naming the dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet) : fault.next(cluster);
+            var next = absent
+                    ? "apply, naming the dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet)
+                    : fault.next(cluster);
             return lost.root(Rank.QUORUM, first.getValue(), fault.what(), next);
         }
         if (!dataless.isEmpty()) {

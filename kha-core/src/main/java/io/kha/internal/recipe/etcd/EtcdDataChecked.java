@@ -70,9 +70,9 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                                 name,
                                 what + ": an interrupted apply has removed it, or a restore left it out",
                                 "after a restore, first save the host's data if you may need it, by giving its name to "
-                            + Remedy.BACKUP_FROM_ANY.in(fleet)
-                            + ". Then let the host leave, which resets it: apply a definition that has it only in "
-                            + Remedy.LEAVING.in(fleet) + ". After that, add it again")
+                                        + Remedy.BACKUP_FROM_ANY.in(fleet)
+                                        + ". Then let the host leave, which resets it: apply a definition that has it only in "
+                                        + Remedy.LEAVING.in(fleet) + ". After that, add it again")
                         : new Decision.Refused(
                                 name,
                                 what + ", and has members that are not in the definition: "

@@ -57,7 +57,11 @@ public final class EtcdGuarded extends NamedStep implements MaintenanceStep {
         if (!unit.equals(EtcdGuard.DOCKER)) {
             ops.addAll(NeededOps.removed(seen, EtcdGuard.path(EtcdGuard.DOCKER)));
         }
-        var reason = UNFINISHED.or(seen, ops.isEmpty() ? Optional.empty() : Optional.of("nothing yet stops etcd from starting with an empty data directory"));
+        var reason = UNFINISHED.or(
+                seen,
+                ops.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of("nothing yet stops etcd from starting with an empty data directory"));
         ops.add(new Op.Unit(unit, Op.Unit.Action.RELOAD));
         return reason.map(why -> Decision.change(why, UNFINISHED.around(ops))).orElseGet(Decision::satisfied);
     }

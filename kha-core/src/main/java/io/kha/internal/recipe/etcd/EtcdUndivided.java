@@ -71,7 +71,7 @@ public final class EtcdUndivided extends FixedReadsStep {
                 "etcd",
                 "the members belong to different etcd clusters, each with separate data: " + how,
                 "decide which data to keep. After a restore, keep the data of the hosts that took part in it. If you may need the other data, save it by giving a member's name to "
-                            + Remedy.BACKUP_FROM_ANY.in(fleet) + ". Then name the other hosts in "
-                            + Remedy.LEAVING.in(fleet) + ", apply that, and add them again");
+                        + Remedy.BACKUP_FROM_ANY.in(fleet) + ". Then name the other hosts in "
+                        + Remedy.LEAVING.in(fleet) + ", apply that, and add them again");
     }
 }

@@ -112,8 +112,9 @@ public final class FullEtcd {
                 .map(host -> Decision.refused(
                         "etcd",
                         "etcd's database has reached its quota (alarm NOSPACE), and the adoption has to write to the API",
-                        "on " + host + ", run `etcdctl compact " + status(host, fleet).revision()
-                            + "`, `etcdctl defrag --cluster --command-timeout=5m` and `etcdctl alarm disarm` in etcd's container, with the certificates in "
-                            + PkiFiles.ETCD_FOLDER + ". Then plan again"));
+                        "on " + host + ", run `etcdctl compact "
+                                + status(host, fleet).revision()
+                                + "`, `etcdctl defrag --cluster --command-timeout=5m` and `etcdctl alarm disarm` in etcd's container, with the certificates in "
+                                + PkiFiles.ETCD_FOLDER + ". Then plan again"));
     }
 }

@@ -49,8 +49,8 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                             seen.host().name(),
                             "the cluster uses an existing etcd that kha does not manage, but the definition does not say so",
                             "define " + Remedy.EXISTING_ETCD.in(fleet)
-                            + "; to change the etcd layout, you must first destroy the cluster with "
-                            + Remedy.RESET.in(fleet));
+                                    + "; to change the etcd layout, you must first destroy the cluster with "
+                                    + Remedy.RESET.in(fleet));
         }
         if (etcd.existing().isPresent()) {
             return Roles.isMaster(seen) || seen.file(Notes.ETCD_FORMED).exists()
@@ -109,7 +109,7 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                 : byHand(
                         seen,
                         "the definition changes the first URL in a stacked etcd's " + StackedFlags.METRICS
-                            + ", which the kubelet probes. kha can only switch this URL between http://0.0.0.0:2381 and the loopback address");
+                                + ", which the kubelet probes. kha can only switch this URL between http://0.0.0.0:2381 and the loopback address");
     }
 
     private static Decision byHand(Seen seen, String what) {
@@ -129,6 +129,6 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                 seen.host().name(),
                 "the cluster's etcd is " + has + ", but the definition's is not",
                 (has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL).in(fleet)
-                            + ". kha does not convert a running etcd. If that is not your cluster, take the host out of the definition");
+                        + ". kha does not convert a running etcd. If that is not your cluster, take the host out of the definition");
     }
 }

@@ -82,9 +82,9 @@ public final class EtcdData {
         return new Decision.Refused(
                 seen.host().name(),
                 "the host has no etcd data in " + folder
-                            + ", although it had data before, so its member does not start",
+                        + ", although it had data before, so its member does not start",
                 "if a disk belongs there, mount it. The member then starts by itself. Check too that the definition has the right dataDir. If the data is lost, "
-                            + afterLoss(seen, fleet));
+                        + afterLoss(seen, fleet));
     }
 
     /** Refuses the data of another cluster, as on a disk that was attached to the wrong host. */
@@ -110,13 +110,13 @@ public final class EtcdData {
                 .toList();
         if (others.isEmpty()) {
             return "restore a backup with " + Remedy.RESTORE.in(fleet) + ". " + Remedy.SNAPSHOTS.in(fleet)
-                            + " lists the snapshots on the masters. Without a backup or snapshot, you can only build a new cluster, after "
-                            + Remedy.RESET.in(fleet);
+                    + " lists the snapshots on the masters. Without a backup or snapshot, you can only build a new cluster, after "
+                    + Remedy.RESET.in(fleet);
         }
         return EtcdMember.healthyAmong(others, fleet).size()
                         > cluster.etcdMembers().size() / 2
                 ? "the other members have a copy: "
-                            + new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement()
+                        + new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement()
                 : "etcd has no quorum: " + SurvivingMembers.remedy(fleet);
     }
 

@@ -18,13 +18,14 @@ public record EtcdInstructions(EtcdMember member) {
     /** Has kha replace this member by an empty one, which gets its data from the others. */
     public String replacement() {
         if (member.cluster().etcd().isStacked()) {
-            return "on " + member.host() + " run `" + Release.of(member.cluster()).reset() + "; rm -rf "
-                            + Words.quote(List.of(member.data())) + " " + Notes.ETCD_FORMED
-                            + "`, and apply a plan: the master joins again";
+            return "on " + member.host() + " run `"
+                    + Release.of(member.cluster()).reset() + "; rm -rf "
+                    + Words.quote(List.of(member.data())) + " " + Notes.ETCD_FORMED
+                    + "`, and apply a plan: the master joins again";
         }
         return "on " + member.host() + " run `" + member.stopping() + "; rm -rf " + member.data() + " "
-                            + EtcdUnit.ENVIRONMENT + " " + Notes.ETCD_FORMED
-                            + "`, and apply a plan: the member joins again";
+                + EtcdUnit.ENVIRONMENT + " " + Notes.ETCD_FORMED
+                + "`, and apply a plan: the member joins again";
     }
 
     /** What to do about members that the definition does not have. */
@@ -36,6 +37,6 @@ public record EtcdInstructions(EtcdMember member) {
     /** What to do about a host that the definition keeps, but without a role that it has in the cluster. */
     public static String otherRole(Cluster cluster) {
         return "keep the role, because a host cannot give up only one of its roles; or first apply a definition that has the host only in "
-                            + Remedy.LEAVING.in(cluster) + ", and then add it again";
+                + Remedy.LEAVING.in(cluster) + ", and then add it again";
     }
 }

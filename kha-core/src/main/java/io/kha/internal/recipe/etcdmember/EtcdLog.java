@@ -41,7 +41,8 @@ public record EtcdLog(long term, long index, String etcd) {
     static Optional<EtcdLog> of(Seen member, Cluster cluster) {
         var answer = CommandOutput.inTime(member, read(cluster));
         if (answer.exit() > 1) {
-            throw ErrorCode.UNREADABLE_STATE.exception("no backup was made, because kha cannot read the WAL of " + member.host()
+            throw ErrorCode.UNREADABLE_STATE.exception(
+                    "no backup was made, because kha cannot read the WAL of " + member.host()
                             + ", which may have the newest data ("
                             + answer.err().lines().findFirst().orElse("no reason given")
                             + "). If its etcd is newer than 3.7, use a newer kha. Otherwise move "

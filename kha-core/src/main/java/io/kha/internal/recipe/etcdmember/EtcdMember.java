@@ -230,8 +230,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         }
         var endpoints = String.join(",", others);
         var ops = new ArrayList<Op>();
-        ops.add(await(
-                "the other etcd members are healthy", EtcdHealth.of(etcdctl(endpoints, "endpoint", "health"))));
+        ops.add(await("the other etcd members are healthy", EtcdHealth.of(etcdctl(endpoints, "endpoint", "health"))));
         if (!membership(seen).known()) {
             ops.add(await(
                     "all members in etcd's member list are healthy",
@@ -302,7 +301,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                 : Optional.of(Decision.refused(
                         host.name(),
                         "etcd has members that are not in the definition: " + strangers.values()
-                            + ". They count for the quorum, which this change could break",
+                                + ". They count for the quorum, which this change could break",
                         membership(seen).wayOut(cluster, EtcdInstructions.strangers(cluster))));
     }
 
@@ -314,7 +313,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         "the other etcd members expect this member at " + urls + ", but the definition says "
                                 + EtcdMembership.peer(host, cluster),
                         "restore the old address and " + Remedy.ETCD_PEER_PORT.in(cluster)
-                            + ". kha does not move etcd members"));
+                                + ". kha does not move etcd members"));
     }
 
     /** Waits until the member answers. A learner does so once it has got etcd's data, which may take minutes. */

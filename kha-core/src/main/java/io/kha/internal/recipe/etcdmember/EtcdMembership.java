@@ -132,9 +132,9 @@ public record EtcdMembership(
                 .map(url -> Decision.refused(
                         "etcd",
                         "an etcd member is to be added, but the join of " + url
-                            + " never finished, and etcd allows only one learner at a time",
+                                + " never finished, and etcd allows only one learner at a time",
                         "name that host in " + Remedy.LEAVING.in(cluster)
-                            + ", which removes its learner; or define it as an etcd member again"));
+                                + ", which removes its learner; or define it as an etcd member again"));
     }
 
     /** The peer URL of a member according to the definition. */

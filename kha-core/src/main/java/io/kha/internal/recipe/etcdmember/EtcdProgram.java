@@ -172,8 +172,7 @@ public final class EtcdProgram extends NamedStep {
                     seen.host().name(),
                     "the host has no etcd, and the repositories of "
                             + distribution.ids().get(0) + " have none",
-                    "provide the etcd binaries: " + Remedy.ETCD_PROGRAMS.in(fleet)
-                            + orAnImage(fleet.cluster()));
+                    "provide the etcd binaries: " + Remedy.ETCD_PROGRAMS.in(fleet) + orAnImage(fleet.cluster()));
         }
         var version = version(seen, fleet);
         var newer = newer(version, fleet.cluster());
@@ -191,8 +190,8 @@ public final class EtcdProgram extends NamedStep {
                         seen.host().name(),
                         "the host has etcd data, and kha would install the distribution's etcd for it. Only the same or the next minor version can use the data",
                         "provide the etcd version that the members have, or a newer one ("
-                            + EtcdImage.PATCH_RULES + "): " + Remedy.ETCD_PROGRAMS.in(fleet)
-                            + (Artifacts.existFor(fleet.cluster().kubernetes())
+                                + EtcdImage.PATCH_RULES + "): " + Remedy.ETCD_PROGRAMS.in(fleet)
+                                + (Artifacts.existFor(fleet.cluster().kubernetes())
                                         ? "; or let kha download it: `downloads: {}`"
                                         : ""));
             }

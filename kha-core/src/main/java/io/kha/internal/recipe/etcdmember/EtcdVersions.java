@@ -123,7 +123,7 @@ public final class EtcdVersions {
     private static Optional<String> remedy(Semver old, Semver next, boolean stopped) {
         if (!EtcdImage.follows(old, next, stopped)) {
             return Optional.of("use etcd " + old.getMajor() + "." + old.getMinor() + " or " + old.getMajor() + "."
-                            + (old.getMinor() + 1));
+                    + (old.getMinor() + 1));
         }
         return EtcdImage.needed(old)
                 .filter(any -> next.getMinor() > old.getMinor())

@@ -84,8 +84,8 @@ public final class RaftSnapshot {
         var listed = ids("listed ", told);
         return listed.isEmpty() || raft.equals(listed)
                 ? Optional.empty()
-                : Optional.of(
-                        "the etcd member's raft snapshot has the voters " + raft + ", but its member list has " + listed);
+                : Optional.of("the etcd member's raft snapshot has the voters " + raft + ", but its member list has "
+                        + listed);
     }
 
     /** Whether the voters should be compared, but the snapshot could not be read. */

@@ -31,7 +31,8 @@ import java.util.stream.Stream;
  * @param byHand the way out that needs no plan
  */
 public record StartFault(Rank rank, String what, String byHand, Cure cure) {
-    public static final String FREE_SPACE = "free space there. `du -xh DIRECTORY | sort -h | tail` shows what uses the space";
+    public static final String FREE_SPACE =
+            "free space there. `du -xh DIRECTORY | sort -h | tail` shows what uses the space";
 
     /** etcd allocates its log in files of this size. */
     private static final int WAL_MIB = 64;

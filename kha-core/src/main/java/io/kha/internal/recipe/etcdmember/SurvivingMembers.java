@@ -95,7 +95,7 @@ public final class SurvivingMembers {
         var survivors = of(fleet);
         if (survivors.isEmpty()) {
             return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot that "
-                            + Remedy.SNAPSHOTS.in(fleet) + " lists";
+                    + Remedy.SNAPSHOTS.in(fleet) + " lists";
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());
@@ -107,17 +107,20 @@ public final class SurvivingMembers {
                 + ". If not, save the data of the surviving member "
                 + survivors.get(0) + " with " + Remedy.BACKUP_FROM.in(fleet, survivors.get(0))
                 + (survivors.size() > 1
-                        ? ", which reports whether one of " + survivors.subList(1, survivors.size())
-                            + " has newer data"
+                        ? ", which reports whether one of " + survivors.subList(1, survivors.size()) + " has newer data"
                         : "")
-                + (silent.isEmpty() ? "" : ", " + Remedy.FORGET.in(fleet, silent) + " or put clean hosts in their place")
+                + (silent.isEmpty()
+                        ? ""
+                        : ", " + Remedy.FORGET.in(fleet, silent) + " or put clean hosts in their place")
                 + (silent.isEmpty() || silent.stream().anyMatch(fleet.cluster().outForRepair()::contains)
                         ? ""
                         : " (list the deleted hosts under leaving, so that kha notices if they come back)")
                 + Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), "")
                 + ", then " + Remedy.RESTORE.applied(fleet.cluster())
                 + ". Keep lost hosts switched off"
-                + (silent.isEmpty() ? "" : ": " + Lists.few(silent.stream().map(Host::name).toList()));
+                + (silent.isEmpty()
+                        ? ""
+                        : ": " + Lists.few(silent.stream().map(Host::name).toList()));
     }
 
     /** That backup gets the version and the endpoint that a master runs with, and its restore needs them in the definition. */
@@ -178,7 +181,7 @@ public final class SurvivingMembers {
                                     : " does not answer")
                             + ": "
                             + best.map(other -> "back up from the surviving member " + other.getKey() + ", with "
-                            + Remedy.BACKUP_FROM.in(fleet, other.getKey()))
+                                            + Remedy.BACKUP_FROM.in(fleet, other.getKey()))
                                     .orElse("bring back a member with its data, or restore a backup"));
         }
         if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {

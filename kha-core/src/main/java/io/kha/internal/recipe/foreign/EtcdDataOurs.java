@@ -107,7 +107,7 @@ public final class EtcdDataOurs extends NamedStep {
                 exists
                         ? "name the etcd that has this cluster's data"
                         : "name another etcd, or give the apiserver the flag etcd-prefix with an unused path; or, if nobody needs that cluster any more, run `etcdctl del --prefix "
-                            + Words.quote(prefix) + "`");
+                                + Words.quote(prefix) + "`");
     }
 
     private static boolean isBegun(Seen master) {

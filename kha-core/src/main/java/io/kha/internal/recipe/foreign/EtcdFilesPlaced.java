@@ -90,7 +90,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                         "the definition has no credentials for etcd, and no master that answers has "
                                 + String.join(", ", paths),
                         "provide the credentials: " + Remedy.ETCD_CREDENTIALS.in(fleet)
-                            + "; or put the files on one master");
+                                + "; or put the files on one master");
             }
             // A certificate comes together with its key.
             int first = seen.file(paths.get(0)).exists() ? 1 : 0;

@@ -27,7 +27,8 @@ public final class ExistingEtcdLimits {
     /** Fails for an existing etcd, which may hold more than this cluster. */
     public static void requireOwnEtcd(Cluster cluster) {
         if (cluster.etcd().existing().isPresent()) {
-            throw ErrorCode.UNSUPPORTED.exception("kha neither backs up nor restores an existing etcd, which " + cluster.name()
+            throw ErrorCode.UNSUPPORTED.exception(
+                    "kha neither backs up nor restores an existing etcd, which " + cluster.name()
                             + " uses. Take snapshots with etcdctl, and keep a copy of " + PkiFiles.FOLDER
                             + " from one master");
         }

@@ -31,9 +31,7 @@ public final class ExistingEtcdReached extends NamedCheck implements NeedsContro
             var answers = EtcdAnswers.of(fleet.seen(master), cluster);
             if (!answers.silent().isEmpty()) {
                 findings.add(error(
-                        master.name(),
-                        "these etcd members do not answer: " + answers.failures(),
-                        EtcdDataOurs.REACH));
+                        master.name(), "these etcd members do not answer: " + answers.failures(), EtcdDataOurs.REACH));
             }
             if (!answers.data().isEmpty()) {
                 EtcdDataOurs.refusal(answers, fleet)

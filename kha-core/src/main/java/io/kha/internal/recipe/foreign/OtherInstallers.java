@@ -49,8 +49,8 @@ public final class OtherInstallers {
 
     private static void proxies(Fleet fleet, List<PlannedStep> steps, List<Problem> problems) {
         var cluster = fleet.cluster();
-        var endpoint =
-                "the endpoint " + cluster.endpoint().hostPort() + " is a local proxy on each node, which kha does not manage";
+        var endpoint = "the endpoint " + cluster.endpoint().hostPort()
+                + " is a local proxy on each node, which kha does not manage";
         var without = hosts(
                 fleet,
                 steps,

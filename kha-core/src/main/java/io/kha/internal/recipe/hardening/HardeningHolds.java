@@ -69,7 +69,7 @@ public final class HardeningHolds extends NamedCheck {
         if (Where.isNode(cluster, host)
                 && !seen.text(HardenedFiles.DROP_IN).equals(HardenedFiles.dropIn(cluster, host))) {
             wrong.add(HardenedFiles.DROP_IN
-                            + " is missing or was changed, so an upgrade would reset the hardened file permissions");
+                    + " is missing or was changed, so an upgrade would reset the hardened file permissions");
         }
         var member = cluster.etcdMembers().contains(host)
                 ? seen.text(Drift.member(cluster).path())

@@ -84,8 +84,7 @@ final class DiskSpace {
         return Where.isNode(cluster, seen.host()) && images.freeMib() < NEW_NODE_MIB
                 ? Optional.of(Decision.refused(
                         seen.host().name(),
-                        images.free() + ", but a new node needs " + NEW_NODE_MIB
-                            + " for its images and binaries",
+                        images.free() + ", but a new node needs " + NEW_NODE_MIB + " for its images and binaries",
                         "enlarge the file system or free space, so that " + ADVISED_MIB / 1024 + " GiB are free"))
                 : full(seen, disks).stream().findFirst();
     }

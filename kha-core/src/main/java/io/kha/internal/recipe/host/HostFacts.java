@@ -160,8 +160,8 @@ public final class HostFacts extends NamedStep implements Reviewer {
         }
         return Optional.of(Decision.refused(
                 seen.host().name(),
-                "the host's clock is " + Math.max(ahead, behind) + " s "
-                            + (ahead > behind ? "ahead of" : "behind") + " the clock of the machine that runs kha",
+                "the host's clock is " + Math.max(ahead, behind) + " s " + (ahead > behind ? "ahead of" : "behind")
+                        + " the clock of the machine that runs kha",
                 "synchronise both clocks with a time server"));
     }
 

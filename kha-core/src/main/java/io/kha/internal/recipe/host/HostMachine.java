@@ -81,7 +81,7 @@ final class HostMachine {
         return Stream.of(Architecture.values())
                 .filter(each -> each.machine().equals(machine))
                 .map(each -> "; for hosts of several architectures, write " + Architecture.PLACEHOLDER
-                            + " in the path where it now has " + each)
+                        + " in the path where it now has " + each)
                 .findFirst()
                 .orElse("");
     }

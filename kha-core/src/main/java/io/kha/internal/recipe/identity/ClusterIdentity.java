@@ -101,7 +101,6 @@ public record ClusterIdentity(List<String> lineage, Set<String> authorities) {
 
     @Override
     public String toString() {
-        return id().map(id -> "identity " + id.substring(0, 8))
-                .orElse("no identity yet, recognized by its CA");
+        return id().map(id -> "identity " + id.substring(0, 8)).orElse("no identity yet, recognized by its CA");
     }
 }

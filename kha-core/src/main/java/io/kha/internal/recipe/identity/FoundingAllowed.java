@@ -47,7 +47,7 @@ public final class FoundingAllowed extends FixedReadsStep {
         return Decision.refused(
                 "new cluster",
                 "no master has the cluster any more, but these hosts are nodes of one: "
-                            + (others.isEmpty() ? nodes : others) + ". An apply would create a new, empty cluster",
+                        + (others.isEmpty() ? nodes : others) + ". An apply would create a new, empty cluster",
                 others.isEmpty()
                         ? (existing
                                         ? "put your copy of " + PkiFiles.FOLDER

@@ -65,7 +65,9 @@ public final class OtherNetworks {
         var network = fleet.cluster().network();
         var own = network.kind() == Cni.Kind.BRIDGE
                 ? BridgeCni.PATH
-                : network.kind() == Cni.Kind.FLANNEL ? FOLDER + "10-flannel.conflist" : "the configuration of the defined CNI plugin";
+                : network.kind() == Cni.Kind.FLANNEL
+                        ? FOLDER + "10-flannel.conflist"
+                        : "the configuration of the defined CNI plugin";
         var first = own.startsWith(FOLDER) ? own : FOLDER + "10."; // networks number theirs up to 10
         var others = new ArrayList<>(files(seen.host(), fleet));
         others.removeIf(path -> path.endsWith(".cilium_bak")
@@ -83,7 +85,7 @@ public final class OtherNetworks {
                 : Optional.of(Decision.refused(
                         seen.host().name(),
                         "the host has the CNI configuration of another network, which the runtime may use instead of "
-                            + own + ", so pods would not start: " + String.join(", ", others),
+                                + own + ", so pods would not start: " + String.join(", ", others),
                         "use another host; or, if nobody needs that network, run `rm " + String.join(" ", others)
                                 + "`"));
     }
@@ -124,8 +126,8 @@ public final class OtherNetworks {
                                 "the cluster runs the network " + running.get(0)
                                         + ", and the definition has another, so pods would lose their network",
                                 "keep the running network in the definition; or rebuild the cluster after "
-                            + Remedy.RESET_CLUSTER.in(fleet)
-                            + "; to migrate as the new CNI plugin's manual describes, define the network as none, and name its add-ons in addons.keep"))
+                                        + Remedy.RESET_CLUSTER.in(fleet)
+                                        + "; to migrate as the new CNI plugin's manual describes, define the network as none, and name its add-ons in addons.keep"))
                 : Optional.empty();
     }
 

@@ -137,7 +137,7 @@ public final class Ownership {
         return Optional.of(new Decision.Refused(
                 "masters",
                 "the masters belong to different clusters named " + cluster.name() + ": "
-                            + masters.stream()
+                        + masters.stream()
                                 .map(master -> master + " (" + of(master) + ")")
                                 .collect(Collectors.joining(", ")),
                 "the definition may be out of date: take the other cluster's hosts out of it"));
@@ -162,8 +162,8 @@ public final class Ownership {
                 : Optional.of(new Decision.Refused(
                         masters.get(0).name(),
                         "of the definition's masters, only " + masters
-                            + " belong to a cluster, and that cluster has hosts which the definition lacks: "
-                            + String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
+                                + " belong to a cluster, and that cluster has hosts which the definition lacks: "
+                                + String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
                         "if the definition is out of date, take the host out of it. If this is the cluster that you mean, add those hosts to the definition, or name them in "
                                 + Remedy.LEAVING.in(cluster)));
     }
@@ -234,11 +234,12 @@ public final class Ownership {
                                 : Optional.of(
                                         new Decision.Refused(
                                                 host.name(),
-                                                "the host belongs to another cluster named " + cluster.name() + " (" + of(host)
-                            + ") than the masters (" + ours + ")",
+                                                "the host belongs to another cluster named " + cluster.name() + " ("
+                                                        + of(host) + ") than the masters (" + ours + ")",
                                                 isLeftOver(host)
                                                         ? "that cluster has no master any more. To reset the host, name it in "
-                            + Remedy.LEAVING.in(cluster) + ". Afterwards it can join this cluster"
+                                                                + Remedy.LEAVING.in(cluster)
+                                                                + ". Afterwards it can join this cluster"
                                                         : "the definition may be out of date: take the host out of it. To give the host to this cluster, first remove it from the other one, with that cluster's definition; if that cluster no longer exists, reinstall the host")));
     }
 
@@ -250,7 +251,7 @@ public final class Ownership {
                 .findFirst();
         var what =
                 "no reachable master in the definition belongs to a cluster, but this host belongs to a cluster named "
-                            + cluster.name();
+                        + cluster.name();
         if (elsewhere.isPresent()
                 || (!cluster.etcdMembers().contains(host)
                         && fleet.seen(host).file(Notes.ETCD_FORMED).exists())) {
@@ -269,8 +270,8 @@ public final class Ownership {
                         host.name(),
                         what + " with hosts that the definition lacks: " + String.join(", ", unknown),
                         "the definition may be out of date: use that cluster's own definition, or take the host out of this one. If those hosts are gone for good, restore a backup; "
-                            + Remedy.RESET_CLUSTER.in(cluster) + " resets this host only if those hosts are in "
-                            + Remedy.LEAVING.in(cluster)));
+                                + Remedy.RESET_CLUSTER.in(cluster) + " resets this host only if those hosts are in "
+                                + Remedy.LEAVING.in(cluster)));
     }
 
     /** Fails unless the masters say which cluster is meant, so that nobody gets the keys of another. */
@@ -320,7 +321,7 @@ public final class Ownership {
                 .map(unknown -> Problem.warning(
                         cluster.name(),
                         "the cluster has hosts that the definition lacks, and they keep running: "
-                            + String.join(", ", unknown),
+                                + String.join(", ", unknown),
                         "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster)));
     }
 }

@@ -55,7 +55,11 @@ public final class KubeadmJoin extends NamedStep {
 
     /** The step that joins a worker. */
     public static KubeadmJoin worker() {
-        return new KubeadmJoin(StepId.KUBEADM_JOIN, "the host has joined the cluster as a worker", false, new KubeadmRun("join", Notes.WORKER));
+        return new KubeadmJoin(
+                StepId.KUBEADM_JOIN,
+                "the host has joined the cluster as a worker",
+                false,
+                new KubeadmRun("join", Notes.WORKER));
     }
 
     @Override

@@ -104,12 +104,13 @@ public record KubeadmRun(String verb, String mark) {
                 "the host is already a node, and its settings in " + said + " differ from the definition: "
                         + String.join(", ", changed),
                 "keep the cluster's settings. kha does not change them on existing nodes"
-                            + (changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*"))
+                        + (changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*"))
                                 ? ""
                                 : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId"))
                                         ? "; or reset the host and let it join again (reset a worker with "
-                            + Remedy.RESET_HOSTS.in(cluster) + ", and a master by applying with it in "
-                            + Remedy.LEAVING.in(cluster) + ")"
+                                                + Remedy.RESET_HOSTS.in(cluster)
+                                                + ", and a master by applying with it in "
+                                                + Remedy.LEAVING.in(cluster) + ")"
                                         : "; or change them by hand on all hosts, as in Kubernetes' documentation, and then in "
                                                 + said));
     }

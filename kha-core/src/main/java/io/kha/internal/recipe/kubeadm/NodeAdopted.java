@@ -98,8 +98,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
                     host.name(),
                     "the node was not set up by kha, and the definition does not agree with it: "
                             + String.join("; ", against),
-                    "apply the definition that " + Remedy.ADOPT.in(fleet)
-                            + " generates, and change it afterwards");
+                    "apply the definition that " + Remedy.ADOPT.in(fleet) + " generates, and change it afterwards");
         }
         var ops = new ArrayList<>(PoolFieldsPlaced.ops(seen, cluster));
         ops.addAll(new NodeFiles(seen).withPoolFlags(cluster));

@@ -37,7 +37,8 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
                 ? join.decide(seen, fleet)
                 : Decision.refused(
                         "etcd",
-                        "an etcd member is to be added, but " + Repairs.absence(ControlPlane.away(fleet), fleet.cluster()),
+                        "an etcd member is to be added, but "
+                                + Repairs.absence(ControlPlane.away(fleet), fleet.cluster()),
                         SurvivingMembers.wayBack(fleet));
     }
 

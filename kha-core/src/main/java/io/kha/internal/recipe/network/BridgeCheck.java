@@ -64,13 +64,11 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
         return BridgeMtu.configured(node)
                 .filter(has -> has > mtu)
                 .map(has -> warning(name, "pods get an MTU of " + has + lost, "apply a plan"))
-                .or(
-                        () -> BridgeMtu.exceeded(node, mtu)
-                                .map(
-                                        has -> warning(
-                                                name,
-                                                "pods still run with an MTU of " + has + lost,
-                                                "recreate the node's pods: drain the node and reboot it, or restart their workloads")));
+                .or(() -> BridgeMtu.exceeded(node, mtu)
+                        .map(has -> warning(
+                                name,
+                                "pods still run with an MTU of " + has + lost,
+                                "recreate the node's pods: drain the node and reboot it, or restart their workloads")));
     }
 
     private Optional<Finding> routes(Seen seen, NodeRoutes wanted, boolean both) {
@@ -88,6 +86,6 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
                         seen.host().name(),
                         "the host has no " + route + " to the pods of " + missing,
                         "apply a plan; if the routes are still missing, `journalctl -u " + PodRoutes.UNIT
-                            + "` on the host says why"));
+                                + "` on the host says why"));
     }
 }

@@ -146,7 +146,7 @@ public final class BridgeNetwork extends NamedStep {
                         seen.host().name(),
                         "the pod network " + routes.family().podSubnet() + " has no free subnet for this host",
                         "define fewer nodes. Existing nodes keep their subnets even if you change "
-                            + Remedy.NODE_PREFIX.in(fleet));
+                                + Remedy.NODE_PREFIX.in(fleet));
             }
             own.add(share);
         }

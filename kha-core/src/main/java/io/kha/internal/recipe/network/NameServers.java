@@ -107,9 +107,8 @@ record NameServers(String file, List<IPAddress> servers) {
         return servers.stream()
                 .filter(server -> loops(server, cluster))
                 .findFirst()
-                .map(server ->
-                        name + " has the name server " + server
-                            + ", which would make the cluster DNS forward queries to itself")
+                .map(server -> name + " has the name server " + server
+                        + ", which would make the cluster DNS forward queries to itself")
                 .or(() -> Optional.of(name + " has only name servers that pods cannot reach, such as " + servers.get(0))
                         .filter(any -> !reached));
     }
@@ -136,7 +135,7 @@ record NameServers(String file, List<IPAddress> servers) {
         var remedy = "give the hosts a name server that pods can reach"
                 + (Release.of(cluster).hasCoreDns()
                         ? ", or name one in " + Remedy.DNS_UPSTREAM.in(cluster)
-                            + "; at a site without a name server, name a master's address there"
+                                + "; at a site without a name server, name a master's address there"
                         : "");
         return troubles.entrySet().stream()
                 .map(trouble -> fails

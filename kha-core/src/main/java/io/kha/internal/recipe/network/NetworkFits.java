@@ -125,7 +125,7 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                 .map(issuer -> Problem.warning(
                         "kubeadm",
                         "the hosts have a proxy, but apiservers connect to the OIDC issuer " + issuer.url()
-                            + " without it",
+                                + " without it",
                         "set " + Remedy.APISERVER_PROXY.in(cluster)
                                 + "; or, if masters reach the issuer directly, add its name to the proxy's noProxy"))
                 .toList();

@@ -69,8 +69,9 @@ final class Overlaps {
                 .flatMap(host -> IpFamily.addresses(cluster, host).stream())
                 .collect(Collectors.toSet());
         var problems = new ArrayList<Problem>();
-        var remedy = (founding ? "choose another network now" : "move the overlapping network or server to other addresses")
-                            + ", because a cluster's pod and service networks cannot change once it is built";
+        var remedy =
+                (founding ? "choose another network now" : "move the overlapping network or server to other addresses")
+                        + ", because a cluster's pod and service networks cannot change once it is built";
         for (var family : IpFamily.of(cluster)) {
             var pods = Ip.network(family.podSubnet()).orElseThrow();
             uses(pods, fleet, bare, defined, true).forEach((use, where) -> {

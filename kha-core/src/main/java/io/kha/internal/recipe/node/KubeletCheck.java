@@ -82,6 +82,8 @@ public final class KubeletCheck extends NamedCheck {
                 seen.host().name(),
                 "the kubelet has the cgroup driver " + own + ", but " + cluster.runtime() + " has " + runtime + ", so "
                         + (docker ? "the kubelet does not start" : "pods fail to start or lose their limits"),
-                docker ? "apply a plan, which gives the kubelet Docker's cgroup driver" : KubeletDriver.remedy(own, cluster));
+                docker
+                        ? "apply a plan, which gives the kubelet Docker's cgroup driver"
+                        : KubeletDriver.remedy(own, cluster));
     }
 }

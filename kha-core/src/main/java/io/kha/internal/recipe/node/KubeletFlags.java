@@ -47,8 +47,8 @@ public final class KubeletFlags extends FixedReadsStep {
         if (!own.equals(seen.host().name())) {
             return Decision.refused(
                     seen.host().name(),
-                    "the host name is " + own + ", and kubeadm " + fleet.cluster().kubernetes()
-                            + " names nodes after their hosts",
+                    "the host name is " + own + ", and kubeadm "
+                            + fleet.cluster().kubernetes() + " names nodes after their hosts",
                     "run `hostnamectl set-hostname " + seen.host()
                             + "` on the host, or use that name in the definition");
         }

@@ -30,10 +30,7 @@ public final class KubeletRuns extends FixedReadsStep {
             Duration.ofSeconds(1));
 
     public KubeletRuns() {
-        super(
-                StepId.KUBELET_RUNS,
-                "the kubelet runs",
-                Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET)));
+        super(StepId.KUBELET_RUNS, "the kubelet runs", Lists.with(Roles.reads(), new Read.Unit(Names.KUBELET)));
     }
 
     @Override

@@ -84,7 +84,7 @@ public final class KubernetesPresent extends NamedStep {
                         seen.host().name(),
                         "the node has Kubernetes " + version(answer) + ", not " + cluster.kubernetes(),
                         "define the version that the nodes have; for an upgrade, let kha install the binaries: "
-                            + sources);
+                                + sources);
             }
             return Decision.refused(
                     seen.host().name(),

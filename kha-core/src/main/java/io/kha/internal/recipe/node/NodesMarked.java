@@ -179,7 +179,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                         .map(taint -> Problem.warning(
                                 host.name(),
                                 "the taint " + taint
-                            + " immediately evicts all pods that do not tolerate it, regardless of their PodDisruptionBudgets",
+                                        + " immediately evicts all pods that do not tolerate it, regardless of their PodDisruptionBudgets",
                                 "run `kubectl drain " + host
                                         + " --ignore-daemonsets` before the apply and `kubectl uncordon " + host
                                         + "` after it; or use the effect NoSchedule")))

@@ -65,7 +65,8 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
                 Stream.concat(
                                 marks.lacking().stream().map("the node lacks "::concat),
                                 marks.surplus().stream()
-                                        .map(mark -> "the node has " + mark + ", which the definition does not give it"))
+                                        .map(mark ->
+                                                "the node has " + mark + ", which the definition does not give it"))
                         .forEach(what -> findings.add(error(host.name(), what, "apply the definition")));
             }
         }
@@ -80,7 +81,7 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
                     warning(
                             host.name(),
                             "the kubelet does not report its configuration, so the pool's fields are not checked (HTTP "
-                            + answer.status() + ")",
+                                    + answer.status() + ")",
                             "see the result of the check nodes/kubelets. A kubelet with enableDebuggingHandlers: false never reports its configuration"));
             return;
         }
@@ -93,10 +94,12 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
                 .filter(field -> !agrees(pool.kubelet().getOrDefault(field, ""), running.path(field)))
                 .toList();
         if (!other.isEmpty()) {
-            findings.add(error(
-                    host.name(),
-                    "the kubelet does not run with these fields of the " + pool + ": " + String.join(", ", other),
-                    "apply the definition; if the plan has no changes, check the fields' spelling, and look for flags in the host's /etc/default/kubelet or /etc/sysconfig/kubelet, which override fields"));
+            findings.add(
+                    error(
+                            host.name(),
+                            "the kubelet does not run with these fields of the " + pool + ": "
+                                    + String.join(", ", other),
+                            "apply the definition; if the plan has no changes, check the fields' spelling, and look for flags in the host's /etc/default/kubelet or /etc/sysconfig/kubelet, which override fields"));
         }
     }
 

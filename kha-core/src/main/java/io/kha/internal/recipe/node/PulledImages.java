@@ -39,11 +39,10 @@ public final class PulledImages {
                 .collect(Collectors.joining(", "));
         return pulled.isEmpty()
                 ? List.of()
-                : List.of(
-                        Problem.warning(
-                                fleet.cluster().name(),
-                                "the hosts will pull these images from the Internet: " + pulled,
-                                "if the hosts are air-gapped, add the images to the archives, or name your registry's copies"));
+                : List.of(Problem.warning(
+                        fleet.cluster().name(),
+                        "the hosts will pull these images from the Internet: " + pulled,
+                        "if the hosts are air-gapped, add the images to the archives, or name your registry's copies"));
     }
 
     private static boolean exists(Fleet fleet) {

@@ -72,10 +72,10 @@ public final class SandboxImage {
     private static String what(String lacked, String given) {
         return lacked.equals(DEFAULT)
                 ? ContainerdConfig.PATH
-                            + " names no pause image, so the containerd that kha installs starts every pod with its own default, while "
-                            + given + ". If the two differ, no pod starts unless the host can pull from " + REGISTRY
+                        + " names no pause image, so the containerd that kha installs starts every pod with its own default, while "
+                        + given + ". If the two differ, no pod starts unless the host can pull from " + REGISTRY
                 : "containerd starts every pod with the image " + lacked + ", but " + given
-                            + ". No pod starts unless the host can pull that image";
+                        + ". No pod starts unless the host can pull that image";
     }
 
     private static String remedy(String lacked, String pause, Cluster cluster) {

@@ -52,8 +52,7 @@ public final class VersionSkew {
                 .map(has -> Problem.warning(
                         "kubernetes",
                         "this plan is a downgrade: the cluster runs " + has + ", and the definition has " + to,
-                        "if you do not want that, define " + has
-                            + ". Your copy of the definition may be outdated"))
+                        "if you do not want that, define " + has + ". Your copy of the definition may be outdated"))
                 .toList();
     }
 
@@ -90,10 +89,11 @@ public final class VersionSkew {
                                             .filter(it -> it.minor() < from.minor())
                                             .isPresent()
                             ? "the masters were rolled back without this worker, so let it join again after "
-                            + Remedy.RESET_HOSTS.in(fleet)
+                                    + Remedy.RESET_HOSTS.in(fleet)
                             : "define " + from + " or a later version, as in " + Remedy.SET_VERSION.in(cluster, from)
-                            + "; the only way to downgrade to an earlier minor version is to restore a backup or snapshot from that time: "
-                            + Remedy.RESTORE.in(fleet) + ". " + Remedy.SNAPSHOTS.in(fleet) + " lists the snapshots"));
+                                    + "; the only way to downgrade to an earlier minor version is to restore a backup or snapshot from that time: "
+                                    + Remedy.RESTORE.in(fleet) + ". " + Remedy.SNAPSHOTS.in(fleet)
+                                    + " lists the snapshots"));
         }
         if (!new Release(from).isMaintained()) {
             return Optional.of(Decision.refused(name, what, "define " + from + ". kha upgrades clusters from 1.15 on"));
@@ -104,8 +104,8 @@ public final class VersionSkew {
                     what,
                     WorkersBehind.remedy(seen.host(), from, fleet)
                             .orElse("upgrade to 1." + (from.minor() + 1)
-                            + " first, because Kubernetes cannot skip a minor version"
-                            + (Artifacts.followVersion(cluster, from)
+                                    + " first, because Kubernetes cannot skip a minor version"
+                                    + (Artifacts.followVersion(cluster, from)
                                             ? ". To go through the versions between, " + Remedy.STAGES.in(fleet)
                                             : ""))));
         }

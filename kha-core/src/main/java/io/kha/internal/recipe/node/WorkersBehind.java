@@ -69,9 +69,8 @@ public final class WorkersBehind {
             return Optional.empty();
         }
         if (has.minor() < KubeletSkew.oldest(running)) {
-            return Optional.of(
-                    "the worker has missed an upgrade, and is too far behind to catch up. To join it again, "
-                            + rejoin(host, cluster));
+            return Optional.of("the worker has missed an upgrade, and is too far behind to catch up. To join it again, "
+                    + rejoin(host, cluster));
         }
         if (cluster.holdsVersion(host)) {
             return Optional.of(release(cluster));
@@ -83,8 +82,8 @@ public final class WorkersBehind {
     /** The way for a held worker that the definition's version would leave too far behind. */
     public static String release(Cluster cluster) {
         return "Kubernetes " + cluster.kubernetes() + " needs kubelets of 1."
-                            + KubeletSkew.oldest(cluster.kubernetes()) + " or later, so remove the worker from "
-                            + Remedy.HOLD.in(cluster) + ", or define an earlier version";
+                + KubeletSkew.oldest(cluster.kubernetes()) + " or later, so remove the worker from "
+                + Remedy.HOLD.in(cluster) + ", or define an earlier version";
     }
 
     private static String rejoin(Host worker, Cluster cluster) {

@@ -40,7 +40,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
                         "kubeadm.encryptionKeys",
                         "the masters have encryption keys for Secrets, but the definition has none",
                         Remedy.GIVE_KEYS.in(fleet) + ", which are in " + EncryptionConfig.PATH
-                            + ". kha does not turn encryption off");
+                                + ". kha does not turn encryption off");
             }
         } else if (!seen.get(EncryptionFile.READ).exists()) {
             var foreign = EncryptionFile.inUse(seen, cluster).filter(path -> !path.equals(EncryptionConfig.PATH));

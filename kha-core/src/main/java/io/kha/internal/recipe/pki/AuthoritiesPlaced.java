@@ -58,14 +58,14 @@ public final class AuthoritiesPlaced extends NamedStep {
                             "pki",
                             "the given CA is not the cluster's " + ca.certificate(),
                             "if the definition is from before a rotation, set the cluster's current CA in it, or no CA; to switch to the given CA, use "
-                            + Remedy.ROTATE.in(fleet) + "; for a restore, set the backup's CA or no CA");
+                                    + Remedy.ROTATE.in(fleet) + "; for a restore, set the backup's CA or no CA");
                 }
                 return Decision.refused(
                         seen.host().name(),
                         "different CAs exist as " + ca.certificate() + ", on " + present.values()
                                 + (given.isPresent() ? ", including the given CA" : ""),
                         "if a master has missed a rotation, move it to " + Remedy.LEAVING.in(fleet)
-                            + "; otherwise find out which CA the cluster uses, and remove the other with its key. kha never overwrites a CA");
+                                + "; otherwise find out which CA the cluster uses, and remove the other with its key. kha never overwrites a CA");
             }
             if (given.isEmpty() && !present.isEmpty() && ca.masterWithKey(fleet).isEmpty()) {
                 return Decision.refused(
@@ -134,7 +134,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                 user.name(),
                 has + ", but no master that answers has " + ca.key() + " and " + ca.certificate(),
                 "restore both files on one master. kha never replaces the CA of a cluster. To abandon the cluster instead, first stop etcd on every member, and remove etcd's data, "
-                            + EtcdUnit.ENVIRONMENT + " and " + Notes.ETCD_FORMED + " there");
+                        + EtcdUnit.ENVIRONMENT + " and " + Notes.ETCD_FORMED + " there");
     }
 
     /** An etcd member outside of the masters that has the CA's certificate, which survives when the masters are reset. */

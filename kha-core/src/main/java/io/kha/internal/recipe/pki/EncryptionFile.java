@@ -59,7 +59,7 @@ public final class EncryptionFile {
         return Decision.refused(
                 seen.host().name(),
                 "the apiserver decrypts with the keys in " + path
-                            + ", but with this definition it would no longer read that file",
+                        + ", but with this definition it would no longer read that file",
                 "name that file in the apiserver's flag " + EncryptionConfig.FLAG + ", and give no encryptionKeys");
     }
 

@@ -164,8 +164,9 @@ public final class OwnEncryption {
                         Decision.refused(
                                 seen.host().name(),
                                 "the apiserver could no longer decrypt its data. It encrypts with "
-                            + Shown.plain(String.join(", ", writing)) + ", which is missing from the definition's "
-                            + EncryptionConfig.FLAG + " or has another secret there",
+                                        + Shown.plain(String.join(", ", writing))
+                                        + ", which is missing from the definition's "
+                                        + EncryptionConfig.FLAG + " or has another secret there",
                                 "keep the current key in the file unchanged, and give a new key another name. Remove the old key in a later apply, after the new key is listed first and all data is re-encrypted, for example with `kubectl get secrets -A -o json | kubectl replace -f -`"));
     }
 

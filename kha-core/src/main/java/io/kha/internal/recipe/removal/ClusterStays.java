@@ -39,8 +39,8 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
         return Decision.refused(
                 "leaving",
                 "no host that stays has "
-                            + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
-                            + ", so removing " + holding + " would destroy the cluster",
+                        + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
+                        + ", so removing " + holding + " would destroy the cluster",
                 "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, "
                         + Remedy.FORGET.in(fleet, holding));
     }

@@ -93,7 +93,7 @@ final class ForgottenHosts {
                 : Optional.of(Problem.error(
                         cluster.name(),
                         "the apply would cut off Kubernetes nodes that the definition lists only as etcd members: "
-                            + String.join(", ", names),
+                                + String.join(", ", names),
                         EtcdInstructions.otherRole(cluster)));
     }
 
@@ -135,8 +135,7 @@ final class ForgottenHosts {
             parts.add("are still part of the cluster: " + String.join(", ", sure));
         }
         if (!unsure.isEmpty()) {
-            parts.add("may still be nodes (the Kubernetes API did not confirm it): "
-                            + String.join(", ", unsure));
+            parts.add("may still be nodes (the Kubernetes API did not confirm it): " + String.join(", ", unsure));
         }
         return parts.isEmpty()
                 ? Optional.empty()

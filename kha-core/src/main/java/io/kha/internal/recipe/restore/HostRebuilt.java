@@ -136,7 +136,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                     .forEach(host -> all.add(Problem.warning(
                             "restore",
                             "this plan keeps no snapshot of the present data, because etcd has no quorum and no master can replay its newest WAL. kha cannot restore from the files that it moves to "
-                            + Notes.REBUILT,
+                                    + Notes.REBUILT,
                             "if you may need that data and have no copy, first save it by "
                                     + Remedy.BACKUP_FROM.in(cluster, host))));
         }
@@ -167,7 +167,8 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         if (reason.isEmpty()) {
             return cluster.leaving().contains(seen.host()) || !new Misfits(restore, fleet).mayRebuild()
                     ? Decision.satisfied()
-                    : Decision.of("the restore cancels a key rotation that is in progress", rotationEnded(seen, cluster));
+                    : Decision.of(
+                            "the restore cancels a key rotation that is in progress", rotationEnded(seen, cluster));
         }
         var files = RebuildFiles.of(cluster, OutsideAuthority.outside(cluster));
         var id = Restore.ids(seen.text(Misfits.WIPING.path())).findFirst().orElse(restore.id());
@@ -234,11 +235,12 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                         host,
                         id(),
                         "the host is wiped"
-                            + (fleet.cluster().leaving().contains(seen.host()) ? "" : " and joins again")
-                            + ", because " + why
-                            + ". Its pods are stopped without a drain. Their emptyDir volumes are lost, as are node labels set by hand"
-                            + (seen.file(Notes.ETCD_FORMED).exists()
-                                        ? ". The host's snapshots stay, and its etcd data and keys move to " + Notes.REBUILT
+                                + (fleet.cluster().leaving().contains(seen.host()) ? "" : " and joins again")
+                                + ", because " + why
+                                + ". Its pods are stopped without a drain. Their emptyDir volumes are lost, as are node labels set by hand"
+                                + (seen.file(Notes.ETCD_FORMED).exists()
+                                        ? ". The host's snapshots stay, and its etcd data and keys move to "
+                                                + Notes.REBUILT
                                         : "")))
                 .toList();
     }

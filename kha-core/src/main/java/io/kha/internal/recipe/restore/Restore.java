@@ -68,7 +68,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
         return quorum
                 ? "move it to " + Remedy.LEAVING.in(cluster)
                 : forget + ", then " + Remedy.RESTORE.applied(cluster)
-                            + ", as too few members are left to undo the restore";
+                        + ", as too few members are left to undo the restore";
     }
 
     /** The restore that a recipe carries out. */

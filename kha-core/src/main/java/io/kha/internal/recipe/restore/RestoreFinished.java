@@ -66,7 +66,8 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                     "a restore has put all of etcd's data in place, but has not finished",
                     "apply " + Remedy.NEW_PLAN.in(fleet) + ", which finishes the work"
                             + (kind == Restore.Kind.RESTORE
-                                    ? "; or roll back to the data from before the restore by " + Remedy.UNDO_RESTORE.in(fleet)
+                                    ? "; or roll back to the data from before the restore by "
+                                            + Remedy.UNDO_RESTORE.in(fleet)
                                     : "")));
         }
         if (progress.members().stream()
@@ -95,9 +96,9 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                 "etcd",
                 "a restore was started and has not finished",
                 "to continue, " + Remedy.RESTORE.applied(fleet.cluster()) + " again; "
-                            + (swapped
+                        + (swapped
                                 ? "to roll back to the data from before the restore"
                                 : "to abandon the restore and keep the cluster's current data")
-                            + ", " + Remedy.UNDO_RESTORE.applied(fleet.cluster())));
+                        + ", " + Remedy.UNDO_RESTORE.applied(fleet.cluster())));
     }
 }

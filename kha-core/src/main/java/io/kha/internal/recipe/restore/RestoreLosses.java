@@ -66,7 +66,7 @@ final class RestoreLosses {
                         + ", and every change since then is lost"
                         + (new RestoreProgress(fleet).has(seen, Names.BEFORE_RESTORE)
                                 ? ". The data from before the last restore, in " + Names.BEFORE_RESTORE
-                            + ", may be lost too"
+                                        + ", may be lost too"
                                 : "")));
     }
 }

@@ -153,9 +153,10 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         }
         var keys = BackupContents.PATHS.stream().filter(differing::containsKey).toList();
         keys.forEach(differing::remove);
-        differing.forEach((path, masters) -> reasons.add(
-                path + " on " + masters + " differs from the backup's, so Secrets may be unreadable",
-                "move that file aside and keep it, since the present data needs it. The restore installs the file from the backup"));
+        differing.forEach(
+                (path, masters) -> reasons.add(
+                        path + " on " + masters + " differs from the backup's, so Secrets may be unreadable",
+                        "move that file aside and keep it, since the present data needs it. The restore installs the file from the backup"));
         if (!keys.isEmpty()) {
             reasons.add(
                     "the masters have other keys than the backup (" + String.join(", ", keys)

@@ -147,7 +147,7 @@ public record RestoreProgress(Fleet fleet) {
                 : Optional.of(Decision.refused(
                         "etcd",
                         "a restore has put data into " + fleet.cluster().etcd().dataDir() + " on " + hosts
-                            + ", but the directory is empty now",
+                                + ", but the directory is empty now",
                         "mount etcd's disk there, and plan again; if the disk is lost for good, remove "
                                 + Restore.NOTE.path() + " on these hosts first"));
     }

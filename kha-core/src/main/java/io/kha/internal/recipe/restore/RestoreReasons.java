@@ -35,7 +35,9 @@ final class RestoreReasons {
         var remedy = advisesWiping()
                 ? String.join("; ", wiping)
                 : String.join("; ", harmless)
-                        + (wiping.isEmpty() ? "" : ". Do not reset any host yet, because the next plan says how to continue");
+                        + (wiping.isEmpty()
+                                ? ""
+                                : ". Do not reset any host yet, because the next plan says how to continue");
         return Optional.of(Decision.refused(where, summary + ", because " + String.join("; and ", reasons), remedy));
     }
 }

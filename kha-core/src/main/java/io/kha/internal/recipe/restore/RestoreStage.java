@@ -74,7 +74,9 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                         : "the data from before the restore can be used";
             case STOPPED -> "the cluster's components are stopped for the restore";
             case SWAPPED ->
-                restores ? "the etcd member has the backup's data" : "the etcd member has the data from before the restore";
+                restores
+                        ? "the etcd member has the backup's data"
+                        : "the etcd member has the data from before the restore";
             case COMMITTED -> "the data is in place on all etcd members";
             case SERVING ->
                 restores ? "the apiserver serves the backup's objects" : "the apiserver serves the former objects";
@@ -127,7 +129,8 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
             return Decision.satisfied();
         }
         if (stage == Restore.Stage.STOPPED && restore.reached(stage, seen)) {
-            return Decision.of("the stopped components are running again, for example after a reboot", stop(seen, fleet, false));
+            return Decision.of(
+                    "the stopped components are running again, for example after a reboot", stop(seen, fleet, false));
         }
         var swap = new RestoreSwap(restore, seen, fleet);
         return restore.upTo(stage, seen, () -> switch (stage) {

@@ -30,7 +30,7 @@ public final class RestoreWarnings {
                         ? "no etcd member has a record of a restore, so there is nothing to undo"
                         : "the last restore has already been undone or abandoned",
                 "to roll back to another point in time, use " + Remedy.RESTORE.in(fleet)
-                            + (new RestoreProgress(fleet).hasFormerAside()
+                        + (new RestoreProgress(fleet).hasFormerAside()
                                 ? "; to undo the restore before that one too, remove " + Restore.NOTE.path()
                                         + " on all members, and " + Remedy.UNDO_AGAIN.in(fleet)
                                 : ""));
@@ -52,13 +52,13 @@ public final class RestoreWarnings {
                 warn.accept(
                         "an earlier restore has put its data in place, so this plan only finishes that restore, and keeps what was written since",
                         "to restore the same backup again, finish this restore first; if etcd has lost its quorum for good, remove "
-                            + Restore.NOTE.path() + " on all members instead");
+                                + Restore.NOTE.path() + " on all members instead");
             }
             if (!AllAddons.of(fleet.cluster()).isEmpty()) {
                 warn.accept(
                         "this plan leaves the add-ons as they are, so that the restore can finish even if they are broken",
                         "afterwards apply " + Remedy.NEW_PLAN.in(fleet)
-                            + ", which updates the add-ons to match the definition");
+                                + ", which updates the add-ons to match the definition");
             }
             return all;
         }
@@ -77,8 +77,8 @@ public final class RestoreWarnings {
                 && progress.hasSwapped()) {
             warn.accept(
                     "an earlier restore has not finished, and this plan starts over: the backup or the members differ, or a member has lost its copy of the restored data",
-                    "if the API has accepted writes since then, make a backup first; "
-                            + Remedy.UNDO_RESTORE.in(fleet) + " rolls back to the data from before that restore");
+                    "if the API has accepted writes since then, make a backup first; " + Remedy.UNDO_RESTORE.in(fleet)
+                            + " rolls back to the data from before that restore");
         }
         restore.backup().ifPresent(backup -> ofEtcd(backup, fleet.cluster(), warn));
         var others = RestoredKeys.files(restore, fleet.cluster()).keySet().stream()
@@ -104,8 +104,8 @@ public final class RestoreWarnings {
                                         ? "from before the last restore"
                                         : "that was set aside when an earlier restore was undone"),
                         "copy the directory elsewhere if you need it and " + Remedy.SNAPSHOTS.in(fleet)
-                            + " has no snapshot of that time"
-                            + (folder.equals(Names.BEFORE_RESTORE)
+                                + " has no snapshot of that time"
+                                + (folder.equals(Names.BEFORE_RESTORE)
                                         ? "; or roll back to that data first, by " + Remedy.UNDO_RESTORE.in(fleet)
                                         : ""));
             }
@@ -135,12 +135,13 @@ public final class RestoreWarnings {
     private static void ofEtcd(Restore.Unpacked backup, Cluster cluster, BiConsumer<String, String> warn) {
         new SavedEtcd(backup.contents())
                 .alarm()
-                .ifPresent(alarm -> warn.accept(
-                        "etcd had the alarm " + alarm
-                            + " when the backup was made. The restore removes the alarm",
-                        alarm.equals("CORRUPT")
-                                ? "the members' data differed at that time, so use an earlier backup if you have one"
-                                : "etcd accepted no writes at that time, so check that the quota leaves room for more data"));
+                .ifPresent(
+                        alarm -> warn.accept(
+                                "etcd had the alarm " + alarm
+                                        + " when the backup was made. The restore removes the alarm",
+                                alarm.equals("CORRUPT")
+                                        ? "the members' data differed at that time, so use an earlier backup if you have one"
+                                        : "etcd accepted no writes at that time, so check that the quota leaves room for more data"));
         if (backup.bytes() >= FullEtcd.definedQuota(cluster)) {
             warn.accept(
                     "the backup's database has " + (backup.bytes() >> 20)

@@ -70,11 +70,8 @@ final class RestoredNodesDeleted extends FixedReadsStep {
         // The drain that the backup caught may have ended since, and then no host knows of it.
         var uncordoned = FormerCluster.nodes(fleet).stream()
                 .filter(host -> restore.kind() == Restore.Kind.RESTORE && cordoned.test(host.name()))
-                .map(host -> ApiLists.merge(
-                        "uncordon " + host,
-                        ApiLists.node(host).path(),
-                        UNCORDON,
-                        ApiLists.NODES));
+                .map(host ->
+                        ApiLists.merge("uncordon " + host, ApiLists.node(host).path(), UNCORDON, ApiLists.NODES));
         return Decision.of(
                 "the backup has nodes of lost hosts, or nodes that kha had cordoned",
                 Stream.concat(deleted, uncordoned).toList());

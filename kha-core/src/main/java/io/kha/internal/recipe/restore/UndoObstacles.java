@@ -58,8 +58,7 @@ final class UndoObstacles {
         var reasons = new RestoreReasons();
         if (!unnamed.isEmpty()) {
             reasons.add(
-                    "before the restore, etcd had members that the definition lacks: "
-                            + String.join(", ", unnamed),
+                    "before the restore, etcd had members that the definition lacks: " + String.join(", ", unnamed),
                     "add these hosts to the definition, or name dead ones in " + Remedy.LEAVING.in(fleet));
         }
         if (having.size() <= peers.size() / 2) {
@@ -88,11 +87,11 @@ final class UndoObstacles {
             } else if (!later.isEmpty()) {
                 reasons.addWiping(
                         "these hosts have joined since the restore began, or are masters without the data from before the restore: "
-                            + later,
+                                + later,
                         later.stream().anyMatch(cluster.masters()::contains)
                                 ? otherWay(fleet)
                                 : "first reset these hosts with " + Remedy.RESET_HOSTS.in(fleet)
-                            + "; or switch them off, and take them out of the definition");
+                                        + "; or switch them off, and take them out of the definition");
             }
         }
         return reasons.refusal("restore", undoes ? "the restore cannot be undone" : "the restore cannot be abandoned");
@@ -146,7 +145,7 @@ final class UndoObstacles {
 
     private static String otherWay(Fleet fleet) {
         return "continue the restore, or restore another backup or snapshot, with "
-                            + Remedy.RESTORE.in(fleet)
-                            + ". If etcd had a quorum before the restore, a master kept a snapshot of that time";
+                + Remedy.RESTORE.in(fleet)
+                + ". If etcd had a quorum before the restore, a master kept a snapshot of that time";
     }
 }

@@ -158,7 +158,7 @@ record RotatedKey(Rotation.Key key) {
                 authority()
                         .flatMap(ca -> ca.given(fleet.cluster()))
                         .map(given -> "the definition's CA "
-                            + CertificateText.read(CaFiles.read(given).certificate())
+                                + CertificateText.read(CaFiles.read(given).certificate())
                                         .get(0)
                                         .getSubjectX500Principal())
                         .orElse("made by kha for this rotation"),

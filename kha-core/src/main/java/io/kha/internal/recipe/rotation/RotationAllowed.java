@@ -107,7 +107,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                 var live = cluster.leaving().stream()
                         .filter(host -> joinsWait && ReadyWorkloads.isReady(Repairs.node(host, fleet)))
                         .toList();
-                var keep = live.isEmpty() ? "" : ", with " + live + " back in the cluster until this stage has finished";
+                var keep =
+                        live.isEmpty() ? "" : ", with " + live + " back in the cluster until this stage has finished";
                 return Decision.refused(WHERE, "these nodes have not left yet: " + leaving, applyFirst(fleet) + keep);
             }
             // a stage that was cut off may have to bring the API back
@@ -152,8 +153,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (note.isPresent() && note.get().next() != stage) {
             return Decision.refused(
                     WHERE,
-                    note.get().state(fleet) + ", so " + Remedy.spelled(stage, fleet)
-                            + " is not the next stage",
+                    note.get().state(fleet) + ", so " + Remedy.spelled(stage, fleet) + " is not the next stage",
                     note.get().remedy(fleet.cluster()));
         }
         return note.map(last -> new RotationProven(last.stage()).decide(seen, fleet))

@@ -54,7 +54,7 @@ record RotationProven(Rotation stage) implements Step {
                         .orElseGet(() -> Decision.refused(
                                 seen.host().name(),
                                 "these files were not updated by the rotation stage " + Remedy.spelled(stage, fleet)
-                            + ": " + String.join(", ", behind),
+                                        + ": " + String.join(", ", behind),
                                 "remove " + RotationStep.MARKERS + "* on the host, and apply that stage again"));
     }
 

@@ -105,7 +105,11 @@ public final class RotationRecipe {
         if (stage == Rotation.TRUST_BOTH) {
             ALL.forEach(key -> all.add(on(
                     Cluster::masters,
-                    new RotationStep(stage, key.step(), "the new key is stored on the master, but not used yet", work -> work.make(key)))));
+                    new RotationStep(
+                            stage,
+                            key.step(),
+                            "the new key is stored on the master, but not used yet",
+                            work -> work.make(key)))));
         }
         if (stage == Rotation.ISSUE_NEW) {
             all.add(on(
@@ -124,7 +128,10 @@ public final class RotationRecipe {
             all.add(on(
                     oneMaster,
                     new RotationStep(
-                            stage, StepId.STAGE_TOKENS, "token Secrets are signed with the new key", RotationWork::tokens)));
+                            stage,
+                            StepId.STAGE_TOKENS,
+                            "token Secrets are signed with the new key",
+                            RotationWork::tokens)));
         }
         var state =
                 switch (stage) {

@@ -126,7 +126,8 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
         var patch = ApiLists.json(Map.of("spec", Map.of("template", Map.of("metadata", annotation))));
         return left.isEmpty()
                 ? Decision.satisfied()
-                : Decision.change("pods still use the credentials that they started with", ops(owned, patch, fleet.cluster()));
+                : Decision.change(
+                        "pods still use the credentials that they started with", ops(owned, patch, fleet.cluster()));
     }
 
     /** The workloads that have such pods now. */
@@ -148,7 +149,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
         var reason = bare.isEmpty()
                 ? "this rotation stage has not been applied here yet"
                 : "no workload controller restarts these pods, so the rotation stage cannot finish while they run: "
-                            + bare;
+                        + bare;
         return Decision.change(reason, ops(pods, later, fleet.cluster()));
     }
 

@@ -144,11 +144,13 @@ public final class ContainerdNeed {
                 .map(seen::unit)
                 .filter(unit -> unit.isActive() || unit.enabled().equals("enabled"))
                 .findFirst()
-                .map(unit -> refused(
-                        seen,
-                        lack(seen, cluster) + ", and Docker on this host would use the containerd that kha sends",
-                        "install containerd " + oldest(cluster)
-                            + " or later from the same source as Docker; or, if nothing needs Docker, run `systemctl disable --now docker.socket docker.service`"));
+                .map(
+                        unit -> refused(
+                                seen,
+                                lack(seen, cluster)
+                                        + ", and Docker on this host would use the containerd that kha sends",
+                                "install containerd " + oldest(cluster)
+                                        + " or later from the same source as Docker; or, if nothing needs Docker, run `systemctl disable --now docker.socket docker.service`"));
     }
 
     /** What no package has brought is in the way of kha's files, or would hide them. */

@@ -201,11 +201,11 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
         return Decision.refused(
                 seen.host().name(),
                 "containerd has the node's images and containers in " + has
-                            + ", and would lose them with the directory " + wanted,
+                        + ", and would lose them with the directory " + wanted,
                 "set system.containerd.root to " + has
-                            + (fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "")
-                            + "; or reset the host and let it join again (reset a worker with "
-                            + Remedy.RESET_HOSTS.in(fleet) + ", and a master by applying with it in "
-                            + Remedy.LEAVING.in(fleet) + ")");
+                        + (fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "")
+                        + "; or reset the host and let it join again (reset a worker with "
+                        + Remedy.RESET_HOSTS.in(fleet) + ", and a master by applying with it in "
+                        + Remedy.LEAVING.in(fleet) + ")");
     }
 }

@@ -47,7 +47,7 @@ public record DockerLogins(Cluster cluster) {
                 ? Optional.of(Decision.refused(
                         seen.host().name(),
                         kubelet()
-                            + " was not written by kha, and the definition's registry credentials would replace it",
+                                + " was not written by kha, and the definition's registry credentials would replace it",
                         "add the file's registry credentials to the definition, and remove the file"))
                 : Optional.empty();
     }

@@ -61,7 +61,8 @@ final class EarlierRuntime {
         }
         return Problem.warning(
                 hosts,
-                project + " " + has + " from an earlier version of kha stays installed, although kha now defaults to " + wanted,
+                project + " " + has + " from an earlier version of kha stays installed, although kha now defaults to "
+                        + wanted,
                 "set " + Remedy.DOWNLOAD_VERSION.in(cluster, project.toString(), wanted.toString())
                         + ", which drains one node after the other; or set " + has + " to keep it");
     }

@@ -80,8 +80,9 @@ public final class ImageMirrors extends NamedStep {
     static Decision withoutVersion(Seen seen, String what) {
         return Decision.refused(
                 seen.host().name(),
-                CONFIGURATION + " has `imports` or fully qualified plugin names (io.containerd.*) but no `version`, so with " + what
-                        + " in it containerd may not start or may lose settings",
+                CONFIGURATION
+                        + " has `imports` or fully qualified plugin names (io.containerd.*) but no `version`, so with "
+                        + what + " in it containerd may not start or may lose settings",
                 "write the file with its version and that version's names of plugins, as `containerd config default` does");
     }
 
@@ -156,7 +157,7 @@ public final class ImageMirrors extends NamedStep {
                 return Decision.refused(
                         seen.host().name(),
                         CONFIGURATION + " has " + other.get()
-                            + ", and containerd accepts no other mirrors together with that setting",
+                                + ", and containerd accepts no other mirrors together with that setting",
                         "move these settings to files in " + ContainerdRegistries.FOLDER
                                 + " (containerd's documentation: registry configuration), and remove them from "
                                 + CONFIGURATION);

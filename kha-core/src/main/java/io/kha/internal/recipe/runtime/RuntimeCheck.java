@@ -61,8 +61,7 @@ public final class RuntimeCheck {
                 .map(it -> Decision.refused(
                         it.where(),
                         it.what(),
-                        "restore the node's earlier file, or copy the file from a similar node; or "
-                            + it.remedy()));
+                        "restore the node's earlier file, or copy the file from a similar node; or " + it.remedy()));
     }
 
     private static Optional<Decision> docker(Seen seen) {
@@ -189,7 +188,7 @@ public final class RuntimeCheck {
     private static String remedy(Seen seen, String edit) {
         return isAbsent(seen)
                 ? "containerd is not installed, so delete " + ContainerdConfig.PATH
-                            + ", and kha writes its own; or, to keep the file, " + edit + ". Then plan again"
+                        + ", and kha writes its own; or, to keep the file, " + edit + ". Then plan again"
                 : edit + ", run `systemctl restart containerd`, and plan again";
     }
 
@@ -230,6 +229,6 @@ public final class RuntimeCheck {
                         remedy(
                                 seen,
                                 "set bin_dir = \"" + PLUGINS + "\" in the cni section of the CRI plugin in "
-                            + ContainerdConfig.PATH + " (Debian's file has another directory)")));
+                                        + ContainerdConfig.PATH + " (Debian's file has another directory)")));
     }
 }

@@ -50,8 +50,8 @@ public final class StoppedDocker {
                 seen.host().name(),
                 "Docker does not run, so kha cannot see the containers that it has made there",
                 first
-                            + "run `systemctl start docker` on the host, then plan again. If Docker cannot be fixed, switch the host off and name it in "
-                            + Remedy.LEAVING.in(cluster) + ", or as absent for " + Remedy.RESET_CLUSTER.in(cluster)));
+                        + "run `systemctl start docker` on the host, then plan again. If Docker cannot be fixed, switch the host off and name it in "
+                        + Remedy.LEAVING.in(cluster) + ", or as absent for " + Remedy.RESET_CLUSTER.in(cluster)));
     }
 
     private static boolean hasNginx(Seen seen) {

@@ -142,7 +142,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
             return List.of();
         }
         var rewrites = "kubeadm " + cluster.kubernetes()
-                            + " rewrites the DaemonSet with the settings, and reverts your changes to ";
+                + " rewrites the DaemonSet with the settings, and reverts your changes to ";
         var remedy =
                 "save them with `kubectl -n kube-system get DaemonSet kube-proxy -o yaml`, and make them again after the apply";
         try {

@@ -76,7 +76,7 @@ public final class DefinedFilesCheck extends NamedCheck {
                                 UnitProgram.valueOf(program.name())
                                         + " is not started with the definition's configuration files and the flags that point to them",
                                 "apply the definition; if the plan has no changes, revert the manual edits in "
-                            + start(program, cluster).path())));
+                                        + start(program, cluster).path())));
                 Patches.TARGETS.stream()
                         .filter(pod -> Patches.differ(
                                 seen.text(Apiservers.manifest(pod).path()), cluster, pod))

@@ -89,11 +89,12 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
                         && !seen.text(NginxConfig.ALL).isEmpty())
                 .findFirst();
         if (proxy.isPresent()) {
-            return Optional.of(Decision.refused(
-                    "endpoint",
-                    "the cluster of " + seen.host() + " has a proxy on every node at " + proxy.get()
-                            + ", and cannot move to another endpoint",
-                    "keep the endpoint nodeProxy. A load balancer for users needs only its name in kubeadm.certSans. If that is not your cluster, take the host out of the definition"));
+            return Optional.of(
+                    Decision.refused(
+                            "endpoint",
+                            "the cluster of " + seen.host() + " has a proxy on every node at " + proxy.get()
+                                    + ", and cannot move to another endpoint",
+                            "keep the endpoint nodeProxy. A load balancer for users needs only its name in kubeadm.certSans. If that is not your cluster, take the host out of the definition"));
         }
         var keepalived = seen.text(KeepalivedRuns.config(seen));
         return inUse(seen, fleet)

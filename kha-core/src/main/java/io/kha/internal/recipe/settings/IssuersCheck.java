@@ -72,16 +72,16 @@ public final class IssuersCheck extends NamedCheck {
     private static String remedy(TokenIssuer issuer, Cluster cluster) {
         boolean byProxy = byProxy(issuer, cluster);
         return "check that the issuer runs, that masters reach it "
-                            + (byProxy ? "through the" : "without a") + " proxy, and that the definition has its CA"
-                            + (!byProxy && ApiserverProxy.wouldCarry(issuer, cluster)
+                + (byProxy ? "through the" : "without a") + " proxy, and that the definition has its CA"
+                + (!byProxy && ApiserverProxy.wouldCarry(issuer, cluster)
                         ? "; if they need the proxy, set " + Remedy.APISERVER_PROXY.in(cluster)
                         : "");
     }
 
     private Optional<Finding> finding(String master, TokenIssuer issuer, Cluster cluster, CommandAnswer answer) {
         if (answer.exit() == CommandAnswer.NO_PROGRAM) {
-            return Optional.of(
-                    warning(master, "the OIDC issuer " + issuer.url() + " was not checked", "install curl on the host"));
+            return Optional.of(warning(
+                    master, "the OIDC issuer " + issuer.url() + " was not checked", "install curl on the host"));
         }
         if (!answer.ok()) {
             return Optional.of(warning(
@@ -97,8 +97,8 @@ public final class IssuersCheck extends NamedCheck {
                 .orElse("");
         return Optional.of(warning(
                         master,
-                        issuer.discovery() + " names the issuer " + Shown.quoted(named) + ", not "
-                            + issuer.url() + ", so the apiserver rejects all its tokens",
+                        issuer.discovery() + " names the issuer " + Shown.quoted(named) + ", not " + issuer.url()
+                                + ", so the apiserver rejects all its tokens",
                         "write the issuer's URL in the definition exactly as the issuer does"))
                 .filter(any -> !named.equals(issuer.url()));
     }

@@ -102,8 +102,8 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 ? Decision.satisfied()
                 : refused(
                         WOULD_FAIL
-                            + "on these nodes, which are neither masters nor workers of the definition and so get no serving certificate: "
-                            + String.join(", ", others.keySet()),
+                                + "on these nodes, which are neither masters nor workers of the definition and so get no serving certificate: "
+                                + String.join(", ", others.keySet()),
                         "remove these nodes first: by an apply that has them in " + Remedy.LEAVING.in(fleet)
                                 + ", or by `kubectl drain`, `kubeadm reset` and `kubectl delete node`."
                                 + " They can come back as workers of the definition");

@@ -95,8 +95,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
     }
 
     public String state(Fleet fleet) {
-        return "the rotation of " + spelled(keys, fleet) + " has " + (done ? "finished" : "begun")
-                            + " the stage " + Remedy.spelled(stage, fleet);
+        return "the rotation of " + spelled(keys, fleet) + " has " + (done ? "finished" : "begun") + " the stage "
+                + Remedy.spelled(stage, fleet);
     }
 
     public static List<String> spelled(Collection<Rotation.Key> keys, Fleet fleet) {
@@ -158,7 +158,7 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                 .flatMap(master -> Pending.runningVersion(fleet.seen(master), fleet.cluster()).stream())
                 .findFirst()
                 .map(version -> "set " + Remedy.SET_VERSION.in(fleet, version)
-                            + " until the rotation finishes, and apply " + Remedy.NEW_PLAN.in(fleet));
+                        + " until the rotation finishes, and apply " + Remedy.NEW_PLAN.in(fleet));
     }
 
     /** The definition with which a master's units run: with the signer apart, while the cluster has two authorities. */

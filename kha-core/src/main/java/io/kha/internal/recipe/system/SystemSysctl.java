@@ -93,8 +93,9 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
             }
             var differs = !SysctlKernel.printed(now).equals(SysctlKernel.printed(value));
             if (name.equals(APPARMOR.key()) && now.equals("1") && value.equals("0")) {
-                reasons.add("with " + name
-                            + " = 1, AppArmor keeps a container's processes from signalling each other. Running containers get the fix when they next start");
+                reasons.add(
+                        "with " + name
+                                + " = 1, AppArmor keeps a container's processes from signalling each other. Running containers get the fix when they next start");
             } else if (differs) {
                 reasons.add(name + " is " + (now.isEmpty() ? "not set" : now) + ", not " + value);
             }

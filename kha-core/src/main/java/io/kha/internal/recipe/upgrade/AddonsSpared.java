@@ -93,8 +93,7 @@ public final class AddonsSpared extends FixedReadsStep implements MaintenanceSte
                 ? Stream.empty()
                 : Stream.of(Problem.warning(
                         addon.name(),
-                        "kubeadm " + cluster.kubernetes() + " reverts your changes to "
-                            + String.join(", ", lost),
+                        "kubeadm " + cluster.kubernetes() + " reverts your changes to " + String.join(", ", lost),
                         "save them with `kubectl -n kube-system get " + addon.kind() + ",ConfigMap " + addon.name()
                                 + " -o yaml`, and make them again after the apply"
                                 + (addon.name().equals("coredns")

@@ -99,7 +99,7 @@ public final class KubeletStateRenewed extends DrainingStep {
         var changed = changed(seen, fleet);
         if (!changed.isEmpty()) {
             return Optional.of("the kubelet's CPU and memory manager state must be reset after a change of "
-                            + String.join(", ", changed).replace("--" + PoolKubelet.DROP_INS, "its pool's fields"));
+                    + String.join(", ", changed).replace("--" + PoolKubelet.DROP_INS, "its pool's fields"));
         }
         var now = PlannedFleet.advisory(fleet); // a saved plan has to go on when the master is half done
         var awaited = cluster.binaries().isEmpty()

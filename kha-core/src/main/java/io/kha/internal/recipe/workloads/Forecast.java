@@ -101,7 +101,11 @@ final class Forecast {
         return rest.isEmpty()
                 ? first
                 : Lists.with(
-                        first, Problem.warning(WHERE, "further " + kind + ": " + rest, "fix the problems above first, then plan again to see the details of these"));
+                        first,
+                        Problem.warning(
+                                WHERE,
+                                "further " + kind + ": " + rest,
+                                "fix the problems above first, then plan again to see the details of these"));
     }
 
     private boolean isEvicted(Pod pod) {
@@ -194,7 +198,8 @@ final class Forecast {
                     budget,
                     evicted,
                     certain,
-                    "the PDB lets " + (certain ? most : now) + " of its " + evicted.size() + " pods there be evicted, and "
+                    "the PDB lets " + (certain ? most : now) + " of its " + evicted.size()
+                            + " pods there be evicted, and "
                             + lost.size() + " cannot run elsewhere: "
                             + obstacle(lost.get(0)).words(),
                     "add a node that can run the pods; or accept their downtime, and relax the PDB until the apply has finished: "
@@ -228,13 +233,15 @@ final class Forecast {
                 ? Problem.error(
                         WHERE,
                         what,
-                        remedy + APPLY_FIRST + "; if a Kubernetes operator moves these pods during the drain, accept the PDB: "
+                        remedy + APPLY_FIRST
+                                + "; if a Kubernetes operator moves these pods during the drain, accept the PDB: "
                                 + Remedy.ACCEPT_PDBS.in(cluster, Lists.with(accepted, name)))
                 : Problem.warning(
                         WHERE,
                         what,
                         accepted.contains(name)
-                                ? "the PDB is accepted, so the drain waits for a Kubernetes operator to move the pods; if that times out, " + remedy
+                                ? "the PDB is accepted, so the drain waits for a Kubernetes operator to move the pods; if that times out, "
+                                        + remedy
                                 : remedy);
     }
 

@@ -70,8 +70,7 @@ final class LocalVolumes {
                         lost.node(),
                         lost.volume(),
                         step,
-                        "the PVC " + lost.claim() + " loses the data that it has in " + lost.path()
-                                + " on this node"))
+                        "the PVC " + lost.claim() + " loses the data that it has in " + lost.path() + " on this node"))
                 .toList();
     }
 

@@ -31,9 +31,9 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
             return new FleetFile(
                     file,
                     Lock.ifFree(folder, "simulated-hosts.lock")
-                            .orElseThrow(
-                                    () -> ErrorCode.LOCKED.exception("another call is using the simulated hosts in "
-                                            + folder + ". Nothing was changed: try again when that call has finished")));
+                            .orElseThrow(() ->
+                                    ErrorCode.LOCKED.exception("another call is using the simulated hosts in " + folder
+                                            + ". Nothing was changed: try again when that call has finished")));
         } catch (IOException e) {
             throw unusable(file, e);
         }

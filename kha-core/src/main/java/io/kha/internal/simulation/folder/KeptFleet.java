@@ -187,7 +187,8 @@ public final class KeptFleet {
 
     public void requireOpen() {
         if (closed) {
-            throw new IllegalStateException("this fleet is closed, and changes would be lost: open its directory again");
+            throw new IllegalStateException(
+                    "this fleet is closed, and changes would be lost: open its directory again");
         }
     }
 

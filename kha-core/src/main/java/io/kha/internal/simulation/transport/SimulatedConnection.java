@@ -224,7 +224,8 @@ public final class SimulatedConnection extends BatchingConnection {
             throw new TransportException(
                     Kind.HELD,
                     host.name(),
-                    "the lock is held by " + lease.holder() + " for " + since.toSeconds() + " s; let it finish, or break its lock");
+                    "the lock is held by " + lease.holder() + " for " + since.toSeconds()
+                            + " s; let it finish, or break its lock");
         }
     }
 

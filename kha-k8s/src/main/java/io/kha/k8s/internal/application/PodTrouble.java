@@ -138,9 +138,7 @@ final class PodTrouble {
         }
         if (ended.text("exitCode").equals("0")) {
             return trouble(
-                    name + " exits without an error",
-                    log(container, true),
-                    "run a long-running command, or use a Job");
+                    name + " exits without an error", log(container, true), "run a long-running command, or use a Job");
         }
         var lines = log(container, true);
         return trouble(

@@ -31,7 +31,9 @@ public record Rolled(Doc patch, List<String> notes) {
                 Stream.of("readinessProbe", "lifecycle")
                         .filter(c::has)
                         .forEach(key -> fields.put(key, c.at(key).node()));
-                notes.add(deployment.name() + ": the old pods lack the readinessProbe or preStop hook that kha adds, so requests may fail during this one rollout");
+                notes.add(
+                        deployment.name()
+                                + ": the old pods lack the readinessProbe or preStop hook that kha adds, so requests may fail during this one rollout");
             }
             changed.add(fields);
         }

@@ -91,8 +91,9 @@ record ZeroDowntime(Doc deployment, List<String> notes) {
             return;
         }
         if (grace <= SECONDS) {
-            notes.add(
-                    "terminationGracePeriodSeconds " + grace + " is too short for a preStop, so requests may fail while a pod terminates: use more than " + SECONDS);
+            notes.add("terminationGracePeriodSeconds " + grace
+                    + " is too short for a preStop, so requests may fail while a pod terminates: use more than "
+                    + SECONDS);
             return;
         }
         var hook = new ApiRelease(version).hasSleepHook();

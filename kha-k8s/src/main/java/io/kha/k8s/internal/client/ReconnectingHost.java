@@ -47,7 +47,8 @@ final class ReconnectingHost implements Way.Through, AutoCloseable {
             end();
             connection = made;
             if (closed) { // checked after the field is set, so that a later close() finds the connection
-                throw new TransportException(TransportException.Kind.UNREACHABLE, host.name(), "the Kubernetes API client is closed");
+                throw new TransportException(
+                        TransportException.Kind.UNREACHABLE, host.name(), "the Kubernetes API client is closed");
             }
             kept = true;
             return tunnel;

@@ -81,7 +81,8 @@ public final class TunnelSocketFactory extends SocketFactory implements AutoClos
                 failures.add(ways.get(at) + " did not answer within " + limit.toSeconds() + " s");
             }
         }
-        throw new IOException("the Kubernetes API cannot be reached through any master: " + String.join("; ", failures));
+        throw new IOException(
+                "the Kubernetes API cannot be reached through any master: " + String.join("; ", failures));
     }
 
     private Tunnel open(Way way) throws IOException, InterruptedException, TimeoutException {

@@ -55,7 +55,9 @@ public final class ApiRecipe {
                 on(
                         kubeadm.negate(),
                         new Manifest(
-                                StepId.BINARIES_ADDONS, "the manifest for kubelet RBAC and cluster DNS", Addons::manifest)),
+                                StepId.BINARIES_ADDONS,
+                                "the manifest for kubelet RBAC and cluster DNS",
+                                Addons::manifest)),
                 on(kubeadm.and(kubeProxy), AddonReady.kubeProxy())
                         .after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id(), StepId.KUBEADM_JOIN.id()),
                 on(FlannelHealthy::wanted, AddonReady.flannel()),

@@ -30,7 +30,10 @@ final class ClusterInfoEndpoint extends ApiStep {
     }
 
     ClusterInfoEndpoint() {
-        super(StepId.CLUSTER_INFO_ENDPOINT, "cluster-info points joining hosts at the endpoint", new Read.Api(CONFIG_MAP));
+        super(
+                StepId.CLUSTER_INFO_ENDPOINT,
+                "cluster-info points joining hosts at the endpoint",
+                new Read.Api(CONFIG_MAP));
     }
 
     @Override

@@ -87,15 +87,20 @@ final class DnsLookup extends ApiCheck {
         for (var node : fleet.answering(NodesReady.nodes(cluster))) {
             var answer = fleet.seen(node).get(read(cluster));
             if (answer.exit() != CommandAnswer.NO_PROGRAM) {
-                answer.out().lines().forEach(line -> trouble(line, cluster)
-                        .ifPresent(what -> findings.error(
-                                node.name(),
-                                what,
-                                "check that "
-                                        + (cluster.serviceProxy().isKubeProxy()
-                                                ? "kube-proxy runs"
-                                                : "the network replaces kube-proxy")
-                                        + " on the node, and that the pod network connects the node with the DNS pods. To find these pods, run `kubectl -n kube-system get pod -o wide`")));
+                answer.out()
+                        .lines()
+                        .forEach(
+                                line -> trouble(line, cluster)
+                                        .ifPresent(
+                                                what -> findings.error(
+                                                        node.name(),
+                                                        what,
+                                                        "check that "
+                                                                + (cluster.serviceProxy()
+                                                                                .isKubeProxy()
+                                                                        ? "kube-proxy runs"
+                                                                        : "the network replaces kube-proxy")
+                                                                + " on the node, and that the pod network connects the node with the DNS pods. To find these pods, run `kubectl -n kube-system get pod -o wide`")));
             }
         }
     }

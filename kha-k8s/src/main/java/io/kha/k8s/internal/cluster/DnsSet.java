@@ -105,7 +105,8 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
             ops.add(rolledOut());
         }
         var reason = String.join("; ", changes.differences());
-        return Decision.of(reason.isEmpty() ? "the DNS settings differ from the ones that kha has recorded" : reason, ops);
+        return Decision.of(
+                reason.isEmpty() ? "the DNS settings differ from the ones that kha has recorded" : reason, ops);
     }
 
     /** If only the record that a restore brings has settings, the next plan undoes them. */

@@ -22,7 +22,10 @@ final class KindsServed extends ApiStep {
     private final AddonObjects.Cache cache;
 
     KindsServed(Manifests addon, AddonObjects.Cache cache) {
-        super(StepId.MANIFESTS_KINDS, addon.name(), "the API serves the kinds that the add-on " + addon.name() + " uses");
+        super(
+                StepId.MANIFESTS_KINDS,
+                addon.name(),
+                "the API serves the kinds that the add-on " + addon.name() + " uses");
         this.addon = addon;
         this.cache = cache;
     }

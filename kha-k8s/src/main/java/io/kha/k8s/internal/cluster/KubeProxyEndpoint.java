@@ -55,7 +55,8 @@ final class KubeProxyEndpoint extends ApiStep {
         }
         if (ops.isEmpty() && KubeProxyConfig.isUntouched(configMap.get(), daemonSet.get())) {
             var note = Map.of("metadata", Map.of("annotations", Map.of(KubeProxyConfig.NOTE, config.digest())));
-            return Decision.change("kube-proxy's configuration is not recorded yet (no pod restarts)", recycle(json(note)));
+            return Decision.change(
+                    "kube-proxy's configuration is not recorded yet (no pod restarts)", recycle(json(note)));
         }
         if (!ops.isEmpty()
                 ? !DaemonSets.startedWith(daemonSet.get()).equals(config.digest())

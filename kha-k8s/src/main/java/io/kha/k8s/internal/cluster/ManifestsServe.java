@@ -95,7 +95,8 @@ final class ManifestsServe extends ApiCheck {
         for (var item : items) {
             var namespace = Kinds.namespace(item.assumed().path());
             var remedy = namespace.isEmpty()
-                    ? "run `kubectl describe " + item.kind() + " " + item.object().name() + "`"
+                    ? "run `kubectl describe " + item.kind() + " "
+                            + item.object().name() + "`"
                     : "look for the cause with `kubectl -n " + namespace + " get pods,events`";
             var what = ManifestsReady.lack(item, api, fleet).map(lack -> addon + " is not ready: " + lack);
             if (what.isPresent() && ManifestsReady.isExcused(item, items, api, fleet)) {

@@ -110,7 +110,9 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
             ops.add(Records.write(NOTE, RECORD, lines, true, cluster));
         }
         return Decision.of(
-                reasons.isEmpty() ? "different add-ons now set these pod security standards" : String.join("; ", reasons),
+                reasons.isEmpty()
+                        ? "different add-ons now set these pod security standards"
+                        : String.join("; ", reasons),
                 Lists.concat(ops, labelling));
     }
 
@@ -131,14 +133,19 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
         var ops = new ArrayList<Op>();
         var metadata = there.at("metadata");
         if (metadata.has("annotations", SET)) {
-            ops.add(applied("remove kha's pod security standard from the namespace " + name, name, "\"uid\":" + metadata.at("uid")));
+            ops.add(applied(
+                    "remove kha's pod security standard from the namespace " + name,
+                    name,
+                    "\"uid\":" + metadata.at("uid")));
         }
         if (there.has()
                 && !earlier.equals(NONE)
                 && metadata.text("labels", LABEL).equals(metadata.text("annotations", SET))) {
             var patch = Doc.of(Map.of("metadata", Map.of("labels", Map.of(LABEL, earlier))));
             ops.add(ObjectOps.merge(
-                    "give the namespace " + name + " its earlier pod security standard", path(name), Content.of(patch.toString())));
+                    "give the namespace " + name + " its earlier pod security standard",
+                    path(name),
+                    Content.of(patch.toString())));
         }
         return ops;
     }

@@ -139,7 +139,8 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
                 && !dropped.isEmpty()
                 && there.annotation(LAST_APPLIED).length() > 2) {
             var patch = Content.of("{\"metadata\":{\"annotations\":{\"" + LAST_APPLIED + "\":\"{}\"}}}");
-            ops.add(ObjectOps.merge("clear kubectl's last-applied-configuration of " + desired.name(), desired.path(), patch));
+            ops.add(ObjectOps.merge(
+                    "clear kubectl's last-applied-configuration of " + desired.name(), desired.path(), patch));
         }
         // Earlier versions of kha sent stringData, whose keys no apply removes.
         var keys = JSON.createObjectNode();

@@ -216,8 +216,9 @@ class ChecksTest {
     void nobodyCouldTakeOver() {
         var given = healthy().there(Pods.PATH, ApiDocs.pods(List.of("kube-scheduler-m1", "kube-scheduler-m3")));
         assertEquals(
-                List.of("ERROR control-plane/leaders: kube-scheduler has no other process on standby that could take over as leader:"
-                        + " start its pods on the other masters"),
+                List.of(
+                        "ERROR control-plane/leaders: kube-scheduler has no other process on standby that could take over as leader:"
+                                + " start its pods on the other masters"),
                 found(new Leaders(), given));
     }
 
