@@ -4,7 +4,7 @@ on: w1
 expect:
   change: images are missing
   ops:
-    - "script images-expected: note the images that come next, and remove those that an interrupted run has left"
+    - "script images-expected: record the images that come next, and remove those that an interrupted run has left"
     - "load registry.example.org/shop/nginx:2"
     - "load registry.example.org/shop/etcd:v3.5.24"
     - "load nginx:1.28"

@@ -8,7 +8,7 @@ on: w1
 expect:
   change: images are missing
   ops:
-    - "script images-expected: note the images that come next, and remove those that an interrupted run has left"
+    - "script images-expected: record the images that come next, and remove those that an interrupted run has left"
     - "load registry.k8s.io/kube-proxy:v1"
     - "script images-arrived: write the images to the disk"
     - write /var/lib/kha/pinned-images 0644

@@ -3,7 +3,7 @@ inventory: {archives: [[registry.k8s.io/kube-apiserver:v1.36.2], [registry.k8s.i
 expect:
   change: images are missing
   ops:
-    - "script images-expected: note the images that come next, and remove those that an interrupted run has left"
+    - "script images-expected: record the images that come next, and remove those that an interrupted run has left"
     - "load registry.k8s.io/kube-apiserver:v1.36.2"
     - "load registry.k8s.io/pause:3.10, nginx:1.28"
     - "script images-arrived: write the images to the disk"

@@ -6,7 +6,7 @@ expect:
   bound:
     change: only missing images, which are known once the runtime runs
     ops:
-      - "script images-expected: note the images that come next, and remove those that an interrupted run has left"
+      - "script images-expected: record the images that come next, and remove those that an interrupted run has left"
       - "load nginx:1.28"
       - "load registry.k8s.io/pause:3.10"
       - "script images-arrived: write the images to the disk"
