@@ -116,7 +116,7 @@ public final class Loss implements JsonDocument {
                 throw ErrorCode.INVALID_CALL.exception(Shown.quoted(kind)
                         + (NEVER_ACCEPTABLE.contains(kind)
                                 ? " is a kind of loss that can never be accepted in advance: review the plan,"
-                                        + " then approve it at the prompt or with --confirm (in Java, check Plan.destroys)"
+                                        + " then approve it at the prompt or with --confirm"
                                 : " is not a kind of loss")
                         + ". These kinds of loss can be accepted in advance: " + String.join(", ", ACCEPTABLE));
             }

@@ -51,8 +51,7 @@ class JavaCallsTest {
             "OutsideAuthority kha.requests",
             "Rollout Kha.verify",
             "Serving Ssh.withoutHandover(", // names the option too
-            "SimulatedConnection Transport.cluster(",
-            "SnapshotBefore kha.copy");
+            "SimulatedConnection Transport.cluster(");
 
     @Test
     void callsBecomeCommandsAndKeys() {

@@ -120,7 +120,7 @@ class KeptHostsTest {
         var older = newer.replace("1.36.4", "1.34.3");
         define(older + "system: {files: {/etc/note: {text: a}}}");
         kha(1, "apply --yes --accept-loss emptyDir", "\"emptyDir\" is not a kind of loss", "empty-dir, pod");
-        kha(1, "apply --yes --accept-loss file,host", "\"host\" can never be accepted");
+        kha(1, "apply --yes --accept-loss file,host", "\"host\" is a kind of loss that can never be accepted");
         assertFalse(Files.exists(folder.resolve(FILE)));
         kha(0, "apply --yes");
 

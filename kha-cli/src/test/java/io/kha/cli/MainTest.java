@@ -256,8 +256,8 @@ class MainTest {
         assertEquals(kha(0, "--help"), kha(0, "help"));
         assertEquals(kha(0, "plan --help"), kha(0, "help plan"));
         kha(0, "version").says("kha ");
-        kha(1, "upgrade 1.37.2").says("`kubernetes:`", "kha apply");
-        kha(1, "help upgrade").says("`kubernetes:`");
+        kha(1, "upgrade 1.37.2").says("`kubernetes`", "kha apply");
+        kha(1, "help upgrade").says("`kubernetes`");
         kha(1, "destroy").says("kha reset --cluster");
     }
 

@@ -282,10 +282,10 @@ class DefinedFilesTest {
         master.write("/etc/motd", "Welcome\n");
         refuses(
                 kha.plan(FULL.with(c -> c.system(s -> s.file("/etc/motd", ConfigFile.text("Hello\n"))))),
-                "not written: /etc/motd");
+                "did not write: /etc/motd");
         refuses(
                 kha.plan(FULL.with(c -> c.system(s -> s.file("/usr/bin", ConfigFile.text("a"))))),
-                "a folder: /usr/bin");
+                "a directory: /usr/bin");
         kha.apply(kha.resetCluster(FULL)).orThrow();
         assertFalse(master.file(RESOLVER).exists());
         assertEquals(List.of(), master.below(FILES));

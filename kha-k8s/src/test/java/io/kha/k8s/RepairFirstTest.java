@@ -224,7 +224,7 @@ class RepairFirstTest {
         var gated = OLD.with(c -> c.maintenance(
                 m -> m.hostUpdate("next").afterReturn(Gate.command("synced").timeout(Duration.ofSeconds(10)))));
         says(kha.apply(kha.plan(gated)), "degraded");
-        says(kha.plan(gated.with(c -> c.outForRepair("m3"))).errors(), "m1: the gates have not passed");
+        says(kha.plan(gated.with(c -> c.outForRepair("m3"))).errors(), "m1: the afterReturn gates have not passed");
     }
 
     @Test

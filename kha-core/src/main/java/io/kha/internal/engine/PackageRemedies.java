@@ -18,7 +18,7 @@ final class PackageRemedies {
     /** The remedy for what the package manager said. */
     static String of(String said, Wording wording) {
         if (said.contains("is not considered secure since")) {
-            return "this apt refuses the outdated signature of the repository named above, as Debian 13 does for older versions at pkgs.k8s.io: use a repository with a newer signature, or install Kubernetes from "
+            return "this apt refuses the outdated signature of the repository named above, as Debian 13 does for older versions at pkgs.k8s.io. Use a repository with a newer signature; or install Kubernetes with "
                     + Remedy.PROGRAMS_ARCHIVE.in(wording);
         }
         if (EXPIRED.matcher(said).find()) {
