@@ -95,7 +95,12 @@ class GeneratedPagesTest {
         assertEquals(Main.DIFFERS, Main.run(terminal, "plan", "-f", file.toString()), () -> screen.toString(UTF_8));
         check(
                 "images/plan.svg",
-                TerminalPicture.of("kha plan", screen.toString(UTF_8).replace(" --file " + file, "").lines().toList()));
+                TerminalPicture.of(
+                        "kha plan",
+                        screen.toString(UTF_8)
+                                .replace(" --file " + file, "")
+                                .lines()
+                                .toList()));
     }
 
     private static void check(String name, String content) throws IOException {

@@ -237,9 +237,9 @@ class RoutineChangesTest {
         assertFalse(kha.plan(inRepair(true, hooks + MAP)).summary().contains("Helm hook"));
         var edited = hooks + WEB.formatted("") + MAP;
         assertFalse(kha.plan(addon(true, edited)).summary().contains("Helm hook"));
-        says(kha.plan(inRepair(true, edited)).problems(), "has Job migrate (fits on no other node)");
+        says(kha.plan(inRepair(true, edited)).problems(), "has the hooks Job migrate (fits on no other node)");
         var dropped = kha.plan(CLUSTER.with(c -> c.outForRepair("w1"))).problems();
-        assertTrue(dropped.stream().anyMatch(it -> it.what().endsWith("has Job clean")), dropped::toString);
+        assertTrue(dropped.stream().anyMatch(it -> it.what().endsWith("has the hooks Job clean")), dropped::toString);
     }
 
     @Test

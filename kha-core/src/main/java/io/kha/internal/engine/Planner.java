@@ -93,13 +93,11 @@ final class Planner {
                 pass();
             }
         } while (revise() || unfit.leaveOut(problems));
-        asking.forEach(
-                (node, u) -> problems.add(
-                        Problem.error(
-                                where(node),
-                                "the Java code of this step still asks for more data from the cluster after " + ROUNDS
-                                        + " rounds, the last for " + ReadName.of(u.read()) + " of " + u.host(),
-                                "list the files, commands and objects that the step needs in Step.reads, and ask for the same ones on every call")));
+        asking.forEach((node, u) -> problems.add(Problem.error(
+                where(node),
+                "the Java code of this step still asks for more data from the cluster after " + ROUNDS
+                        + " rounds, the last for " + ReadName.of(u.read()) + " of " + u.host(),
+                "list all data that the step needs in Step.reads, and ask for the same data each time")));
         problems.addAll(Deadlock.problems(cluster, postponements.agenda().ordered(recipe), steps));
         steps.replaceAll(digests::recorded);
         nameLosses();
@@ -122,8 +120,7 @@ final class Planner {
                                 u.code(),
                                 Problem.error(
                                         where(node),
-                                        "kha cannot tell what the step destroys, because it cannot read the current state: "
-                                                + u.getMessage(),
+                                        "kha cannot tell what the step destroys: " + u.getMessage(),
                                         Remedies.of(u) + ", then plan again")));
         steps.clear();
         for (var step : named) {
