@@ -608,6 +608,7 @@ class MainTest {
         fits(status.out + status.err, "API DOWN: etcd has no quorum");
         fits(kha(2, "verify").out, "API DOWN: etcd has no quorum");
         fits(kha(1, "plan").out, "quorum");
+        fits(kha(1, "drill --yes").says("nothing was stopped").err, "API DOWN: etcd has no quorum");
     }
 
     @Test

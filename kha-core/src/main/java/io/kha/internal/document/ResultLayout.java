@@ -16,6 +16,7 @@ import io.kha.transport.CommandAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Lays out exceptions, outcomes and reports with {@link ProblemLayout}, without the ids of steps and checks. */
 public final class ResultLayout {
@@ -30,8 +31,23 @@ public final class ResultLayout {
 
     private ResultLayout() {}
 
+    /** The cause of a refusal that is shown as the report behind it, so that the root cause comes first. */
+    public static final class Unhealthy extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final transient @Nullable Report report;
+
+        public Unhealthy(String verdict, Report report) {
+            super(verdict);
+            this.report = report;
+        }
+    }
+
     /** A message that lists its problems gets a block for each, and its introduction as the last line. */
     public static String of(KhaException error) {
+        if (error.getCause() instanceof Unhealthy cause && cause.report != null) {
+            return of(cause.report) + "\n" + cause.getMessage();
+        }
         var message = String.valueOf(error.getMessage()).strip();
         var whole = ProblemLayout.block(ProblemLayout.label(Problem.Severity.ERROR, error.code()), "", message, "");
         if (error instanceof RunFailedException run) {

@@ -14,6 +14,7 @@ import io.kha.KhaException;
 import io.kha.Leader;
 import io.kha.Report;
 import io.kha.internal.document.DrillText;
+import io.kha.internal.document.ResultLayout;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.util.Diagnostics;
@@ -79,11 +80,12 @@ public final class DrillRun {
         }
         var report = target.verify();
         if (!report.healthy()) {
+            var verdict = target.cluster().name() + " is not healthy, so nothing was stopped";
             throw new KhaException(
                     report.diagnostics(),
-                    target.cluster().name() + " is not healthy, so nothing was stopped:"
+                    verdict + ":"
                             + errors(report).map(finding -> "\n  - " + finding).collect(Collectors.joining()),
-                    null);
+                    new ResultLayout.Unhealthy(verdict, report));
         }
         return report;
     }
