@@ -216,13 +216,27 @@ public final class KubeadmSettings {
         for (var document : byKind(text).values()) {
             // Before 1.11 the list is directly under etcd.
             if (document.path("etcd").findPath("endpoints") instanceof ArrayNode list) {
-                var before = list.deepCopy();
+                var before = document.deepCopy();
+                if (document.at("/etcd/external/httpEndpoints") instanceof ArrayNode http && !http.isEmpty()) {
+                    var urls = http.equals(list) ? wanted : withSchemeAndPort(wanted, http.path(0).asText());
+                    http.removeAll();
+                    urls.forEach(http::add);
+                }
                 list.removeAll();
                 wanted.forEach(list::add);
-                return list.equals(before) ? Optional.empty() : Optional.of(Yaml.write(Yaml.tree(document)));
+                return document.equals(before) ? Optional.empty() : Optional.of(Yaml.write(Yaml.tree(document)));
             }
         }
         return Optional.empty();
+    }
+
+    /** From 1.35 on, httpEndpoints is a copy of endpoints, unless the user has given etcd's HTTP traffic a listener of its own. */
+    private static List<String> withSchemeAndPort(List<String> urls, String model) {
+        var scheme = model.startsWith("http:") ? "http:" : "https:";
+        var port = model.replaceFirst("(?s)^.*?(:\\d+)?/?\\z", "$1");
+        return urls.stream()
+                .map(url -> scheme + url.replaceAll("^https?:|(:\\d+)?/?$", "") + port)
+                .toList();
     }
 
     /** Extra flags by name, from the form of any version of kubeadm. Of repeated flags the last counts. */

@@ -34,6 +34,23 @@ class KubeadmSettingsTest {
         return cluster.with(c -> c.kubeadm(k -> k.extraArgs(Component.CONTROLLER_MANAGER, flags)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "https://old:2379, https://old:2379, https://[fd00::2]:2379",
+        "https://[fd00::2]:2379, https://old:2379, https://[fd00::2]:2379",
+        "https://old:2379, http://old:2382, http://[fd00::2]:2382"
+    })
+    void bothListsOfAnExternalEtcdFollowItsMembers(String endpoint, String http, String expected) {
+        var wanted = List.of("https://[fd00::2]:2379");
+        var stored = "{kind: ClusterConfiguration, etcd: {external: {endpoints: ['%s'], httpEndpoints: ['%s']}}}"
+                .formatted(endpoint, http);
+        var changed = KubeadmSettings.withEtcdEndpoints(stored, wanted).orElseThrow();
+        var external = KubeadmSettings.byKind(changed).get("ClusterConfiguration").at("/etcd/external");
+        assertEquals("[\"" + wanted.get(0) + "\"]", external.path("endpoints").toString());
+        assertEquals("[\"" + expected + "\"]", external.path("httpEndpoints").toString());
+        assertTrue(KubeadmSettings.withEtcdEndpoints(changed, wanted).isEmpty());
+    }
+
     /** As the first releases wrote it: without a note and the apiserver's defaults, and with the size of shares under its old name. */
     private static String released(Cluster cluster) {
         var text = KubeadmDocuments.init(cluster, Samples.M1, "systemd", flag -> false);
