@@ -7,11 +7,13 @@ import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.runtime.Fapolicyd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -56,7 +58,7 @@ public final class Selinux extends NamedStep implements Reviewer {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var reads = new ArrayList<Read<?>>(List.of(ENFORCE));
+        var reads = new ArrayList<Read<?>>(List.of(ENFORCE, Fapolicyd.UNIT));
         if (scope.cluster().system().isSelinuxPermissive()) {
             reads.add(CONFIG);
         } else if (Balancer.on(scope.host(), scope.cluster()).isPresent()) {
@@ -81,7 +83,7 @@ public final class Selinux extends NamedStep implements Reviewer {
 
     @Override
     public Review review() {
-        return new Review(Topic.PACKAGES, plan -> confinedKubelets(plan.fleet()));
+        return new Review(Topic.PACKAGES, plan -> Lists.concat(confinedKubelets(plan.fleet()), Fapolicyd.warnings(plan.fleet())));
     }
 
     /** No refusal, because a host may have a policy of its user's. */

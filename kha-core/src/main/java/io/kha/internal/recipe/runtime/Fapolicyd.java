@@ -1,0 +1,28 @@
+package io.kha.internal.recipe.runtime;
+
+import io.kha.Host;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.Known;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** Warns of hosts where fapolicyd is active. No refusal, because their rules may allow Kubernetes. */
+public final class Fapolicyd {
+    public static final Read.Unit UNIT = new Read.Unit("fapolicyd.service");
+
+    private Fapolicyd() {}
+
+    public static List<Problem> warnings(Fleet fleet) {
+        var hosts = fleet.answering(fleet.cluster().hosts()).stream()
+                .filter(host -> Known.orElse(() -> fleet.seen(host).get(UNIT).isActive(), false))
+                .map(Host::name)
+                .toList();
+        return hosts.isEmpty()
+                ? List.of()
+                : List.of(Problem.warning(
+                        String.join(", ", hosts),
+                        "fapolicyd is active. It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\"",
+                        "make sure that the rules in /etc/fapolicyd/rules.d allow them; or run `systemctl disable --now fapolicyd`"));
+    }
+}
