@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.definition.Sources;
+import io.kha.internal.model.DownloadEnvironment;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.util.CheckReturnValue;
@@ -286,8 +287,7 @@ public final class Cluster implements JsonDocument {
         }
 
         private Builder set(Consumer<MutableDraft> change) {
-            change.accept(values);
-            return this;
+            return Given.changed(this, builder -> change.accept(builder.values));
         }
 
         /** Sets the Kubernetes version, such as {@code 1.36.2}. Required. */
@@ -459,6 +459,15 @@ public final class Cluster implements JsonDocument {
          */
         public Builder downloads(UnaryOperator<Downloads> change) {
             return set(v -> v.changeDownloads(change));
+        }
+
+        /**
+         * Makes downloads trust the system's CAs, and follow {@code HTTPS_PROXY}, {@code NO_PROXY}, {@code SSL_CERT_FILE} and curl's related
+         * variables: {@code c.downloadEnvironment(System.getenv())}. A request that fails through that proxy is made directly. {@link
+         * Downloads#proxy(HttpProxy)} takes precedence. The variables get into no plan, no written definition and no host.
+         */
+        public Builder downloadEnvironment(Map<String, String> variables) {
+            return set(v -> v.downloadEnvironment = new DownloadEnvironment(Given.strings("variables", variables)));
         }
 
         /** Sets the source of the container images. The default is {@link Images#pulled()}. */

@@ -3,15 +3,18 @@ package io.kha;
 import io.kha.internal.definition.DefinitionText;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.definition.Purpose;
+import io.kha.internal.model.DownloadEnvironment;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a {@link Definition}, each laid over those before it and over those that it names by {@code extends}. Mappings merge by
@@ -27,11 +30,13 @@ public final class DefinitionFiles {
     private final List<Path> files;
     private final Optional<Function<String, Secret>> secrets;
     private final Wording wording;
+    private final @Nullable DownloadEnvironment environment;
 
-    private DefinitionFiles(List<Path> files, Optional<Function<String, Secret>> secrets, Wording wording) {
+    private DefinitionFiles(List<Path> files, Optional<Function<String, Secret>> secrets, Wording wording, @Nullable DownloadEnvironment environment) {
         this.files = files;
         this.secrets = secrets;
         this.wording = wording;
+        this.environment = environment;
     }
 
     /** One or more files, the base first. */
@@ -39,17 +44,22 @@ public final class DefinitionFiles {
         if (files.length == 0) {
             throw new IllegalArgumentException("a definition needs at least one file");
         }
-        return new DefinitionFiles(Given.list("files", Arrays.asList(files)), Optional.empty(), Wording.JAVA);
+        return new DefinitionFiles(Given.list("files", Arrays.asList(files)), Optional.empty(), Wording.JAVA, null);
     }
 
     /** Sets the function that returns the secret for {@code {secret: name}}, or null if there is none. */
     public DefinitionFiles secrets(Function<String, Secret> secrets) {
-        return new DefinitionFiles(files, Optional.of(secrets), wording);
+        return new DefinitionFiles(files, Optional.of(secrets), wording, environment);
     }
 
     /** Sets the {@link Cluster#wording()}, which also holds for the problems of the files. */
     public DefinitionFiles wording(Wording wording) {
-        return new DefinitionFiles(files, secrets, Objects.requireNonNull(wording, "wording"));
+        return new DefinitionFiles(files, secrets, Objects.requireNonNull(wording, "wording"), environment);
+    }
+
+    /** Sets {@link Cluster.Builder#downloadEnvironment}, also for the manifests that are downloaded while the files are read. */
+    public DefinitionFiles downloadEnvironment(Map<String, String> variables) {
+        return new DefinitionFiles(files, secrets, wording, new DownloadEnvironment(Given.strings("variables", variables)));
     }
 
     /** Reads the cluster. */
@@ -111,7 +121,9 @@ public final class DefinitionFiles {
     }
 
     private Cluster read(Purpose purpose) {
-        return Definition.cluster(DefinitionText.read(files, secrets, wording, purpose), wording);
+        var definition = DefinitionText.read(files, secrets, wording, purpose);
+        definition.builder().values.downloadEnvironment = environment;
+        return Definition.cluster(definition, wording);
     }
 
     @Override

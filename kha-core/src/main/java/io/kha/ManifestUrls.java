@@ -13,6 +13,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Has a definition's manifests from URLs come from its bundle, or else through its proxy, before anything asks for them. */
@@ -22,9 +23,13 @@ final class ManifestUrls {
     static void route(MutableDraft values) {
         var downloads = Optional.ofNullable(values.downloads);
         downloads.flatMap(Downloads::bundle).ifPresent(file -> give(values, url -> BundleSource.manifest(file, url)));
-        downloads
-                .flatMap(Downloads::proxy)
-                .ifPresent(proxy -> change(values, manifest -> manifest.by(url -> download(url, proxy))));
+        var proxy = downloads.flatMap(Downloads::proxy);
+        var network = Network.direct().in(values.downloadEnvironment);
+        if (proxy.isPresent()) {
+            change(values, manifest -> manifest.by(url -> download(url, () -> network.through(proxy.get()))));
+        } else if (network.machine().isPresent()) {
+            change(values, manifest -> manifest.by(url -> byEitherClient(url, network)));
+        }
     }
 
     /** Gives each of them a text without objects, so that nothing is downloaded. */
@@ -60,9 +65,24 @@ final class ManifestUrls {
         values.addons = values.addons.install(Manifests.changed(values.addons.all(), change));
     }
 
-    private static GivenManifest download(URI url, HttpProxy proxy) {
+    /** Only the JDK's client follows Java's proxy properties, and only ours the environment. */
+    private static GivenManifest byEitherClient(URI url, Network network) {
+        if (network.hasEnvironmentProxy() && !Network.hasJavaProxy(url)) {
+            var ours = download(url, () -> network);
+            if (ours.trouble().isEmpty() || ours.code() == ErrorCode.INTERRUPTED) {
+                return ours;
+            }
+            var jdks = GivenManifest.download(url);
+            return jdks.trouble().isEmpty() ? jdks : ours;
+        }
+        var jdks = GivenManifest.download(url, network::systemTrust);
+        return jdks.trouble().isEmpty() || !network.hasEnvironmentProxy() ? jdks : download(url, () -> network);
+    }
+
+    /** The proxy is not checked yet, so making the network can fail too. */
+    private static GivenManifest download(URI url, Supplier<Network> network) {
         try {
-            var transfers = new Transfers(Network.direct().through(proxy), Watcher.NONE);
+            var transfers = new Transfers(network.get(), Watcher.NONE);
             return GivenManifest.of(url.toString(), transfers.read(url, GivenManifest.LIMIT), "");
         } catch (KhaException e) {
             return new GivenManifest(url.toString(), "", String.valueOf(e.getMessage()), e.code());

@@ -247,7 +247,7 @@ public final class Plan implements JsonDocument {
 
     /** Returns whether this plan was saved for another definition than it was read with. Its apply then fails, and changes nothing. */
     public boolean isForAnotherDefinition() {
-        return saved && !origin.definition().isEmpty() && !origin.definition().equals(NormalForm.digest(cluster));
+        return saved && !origin.definition().isEmpty() && !NormalForm.isDigestOf(origin.definition(), cluster);
     }
 
     /** Returns whether this plan was read from a document. */

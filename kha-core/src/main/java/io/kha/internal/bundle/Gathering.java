@@ -10,6 +10,7 @@ import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.internal.download.ImageCache;
 import io.kha.internal.download.Network;
+import io.kha.internal.download.Routes;
 import io.kha.internal.download.Watcher;
 import io.kha.internal.inventory.DownloadedPrograms;
 import io.kha.internal.inventory.InventoryReader;
@@ -47,7 +48,7 @@ public final class Gathering {
     private final Wishes wishes;
     private final InventoryReader reader;
     private final Path folder;
-    private final Network network;
+    private final Routes routes;
     final ReleaseSites sites;
     final ImageCache registries;
     final DownloadedPrograms programs;
@@ -87,10 +88,10 @@ public final class Gathering {
         this.wishes = wishes;
         this.reader = reader;
         this.folder = folder;
-        var downloads = cluster.downloads().orElseThrow();
         var cache = wishes.cache().orElse(folder.resolve("downloads"));
-        this.network = network(cluster, downloads);
-        this.sites = new ReleaseSites(cache, downloads, watcher);
+        var network = network(cluster);
+        this.routes = new Routes(network, watcher);
+        this.sites = new ReleaseSites(cache, cluster, watcher);
         this.registries = new ImageCache(cache, network, cluster.images().mirrors(), watcher);
         this.programs = new DownloadedPrograms(reader, cluster);
         this.architectures = Artifacts.ARCHITECTURES.stream()
@@ -105,8 +106,8 @@ public final class Gathering {
     }
 
     /** The proxy of this machine, and the logins that the hosts have for registries and their mirrors. */
-    private static Network network(Cluster cluster, Downloads downloads) {
-        var network = downloads.proxy().map(Network.direct()::through).orElse(Network.direct());
+    private static Network network(Cluster cluster) {
+        var network = ReleaseSites.network(cluster);
         var servers = new ArrayList<URI>();
         cluster.images().logins().keySet().forEach(registry -> servers.add(URI.create("https://" + registry)));
         cluster.images().mirrors().values().forEach(mirrors -> mirrors.forEach(each -> servers.add(URI.create(each))));
@@ -302,7 +303,7 @@ public final class Gathering {
         var released = Artifacts.charts(cluster).get(chart.name());
         var path = released != null
                 ? sites.fetch(released).file()
-                : chart.path().isPresent() ? chart.path().get() : helm.get().pull(chart, cluster, network);
+                : chart.path().isPresent() ? chart.path().get() : helm.get().pull(chart, cluster, routes);
         NetworkChart.operatorImages(chart, ChartValues.plain(chart, cluster)).forEach(name -> image(name, false));
         if (chart.path().isEmpty()) {
             add(Entry.Kind.CHART, Entry.name(chart), "", path);

@@ -5,7 +5,9 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Secret;
+import io.kha.internal.download.Failed;
 import io.kha.internal.download.Network;
+import io.kha.internal.download.Routes;
 import io.kha.internal.engine.Redactor;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.render.RepositoryFiles;
@@ -14,6 +16,7 @@ import io.kha.internal.userfiles.ManifestImages;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +30,21 @@ record LocalHelm(LocalProgram helm) {
      *
      * @throws KhaException with the reason why that fails
      */
-    Path pull(Chart chart, Cluster cluster, Network network) throws IOException, InterruptedException {
+    Path pull(Chart chart, Cluster cluster, Routes routes) throws IOException, InterruptedException {
+        var server = URI.create(chart.repository().replaceFirst("^oci:", chart.usesPlainHttp() ? "http:" : "https:"));
+        try {
+            return routes.send(server, route -> pullOnce(trusting(chart, route), cluster, route));
+        } catch (Failed e) {
+            throw ErrorCode.DOWNLOAD_REFUSED.exception(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Helm reads SSL_CERT_FILE itself only on Linux. A chart's own CA stays the only one. */
+    private static Chart trusting(Chart chart, Network route) {
+        return chart.ca().isEmpty() && !route.authorities().isBlank() ? chart.ca(route.authorities()) : chart;
+    }
+
+    private Path pullOnce(Chart chart, Cluster cluster, Network network) throws IOException, InterruptedException {
         var folder = Files.createTempDirectory(helm.folder(), "chart");
         var arguments = new ArrayList<>(List.of("pull", "--destination=" + folder));
         var access = Files.createTempDirectory(helm.folder(), "access"); // only this user can read it
@@ -40,17 +57,17 @@ record LocalHelm(LocalProgram helm) {
             var listed = helm.run(Lists.concat(List.of("repo", "update"), remote.update()), network.environment());
             if (!Files.exists(access.resolve("cache/" + RepositoryFiles.NAME + "-index.yaml"))) { // Helm 3 ends with 0
                 var why = listed.text().replaceFirst("(?s).*?\\):\\s+(.*?)\\n.*", "$1");
-                throw ErrorCode.DOWNLOAD_REFUSED.exception("cannot read the repository " + chart.repository() + " ("
-                        + Shown.plain(why) + "): check its address, and the chart's login and ca");
+                throw Failed.lasting("cannot read the repository " + chart.repository() + " ("
+                        + Shown.plain(why) + "): check its address, and the chart's login and ca").ofGoProgram(listed.text());
             }
         }
         var said = helm.run(arguments, network.environment());
         try (var files = Files.list(folder)) {
             return files.filter(file -> said.ok())
                     .findFirst()
-                    .orElseThrow(() -> ErrorCode.DOWNLOAD_REFUSED.exception(
+                    .orElseThrow(() -> Failed.lasting(
                             "cannot download the chart " + Entry.name(chart) + " (" + said.text()
-                                    + "): check its name, version and login, and whether this machine needs a proxy"));
+                                    + "): check its name, version and login, and whether this machine needs a proxy").ofGoProgram(said.text()));
         }
     }
 

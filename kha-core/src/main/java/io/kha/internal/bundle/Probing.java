@@ -41,7 +41,7 @@ public final class Probing {
         this.given = given;
         this.gathering = new Gathering(cluster, wishes, reader, folder, watcher);
         this.afresh =
-                new ReleaseSites(folder.resolve("afresh"), cluster.downloads().orElseThrow(), watcher);
+                new ReleaseSites(folder.resolve("afresh"), cluster, watcher);
     }
 
     public Probed all() throws IOException, InterruptedException {

@@ -40,7 +40,7 @@ final class DownloadSettings {
             .optional(
                     "proxy",
                     "http://proxy.example.org:3128",
-                    "The HTTP proxy for downloads on the machine that runs kha. The proxy for the hosts is system.proxy.",
+                    "The HTTP proxy for downloads on the machine that runs kha. It is not stored in saved plans or the cluster's history. The proxy for the hosts is system.proxy. Default: the command uses HTTPS_PROXY and NO_PROXY.",
                     AccessSettings.PROXY,
                     Downloads::proxy,
                     Downloads::proxy)

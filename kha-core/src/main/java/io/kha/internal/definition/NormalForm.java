@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A definition as a cluster's history has it. Equal definitions have equal forms, whatever their layout and logins, and wherever their folder is.
+ * A definition as a cluster's history has it. Equal definitions have equal forms, whatever their layout, logins and download proxy, and wherever their folder is.
  *
  * @param yaml the settings that differ from their defaults. Paths and references are as the document had them, and {@link #WITHHELD}
  *     stands for each plain value that looks secret, and for values of charts that may be in a Secret
@@ -56,7 +56,25 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     public static NormalForm withValues(Cluster cluster, Inventory inventory) {
         var sources = Sources.in(cluster);
         var writer = new Writer(sources, contents(cluster, inventory, sources, false), new TreeMap<>(), true);
-        return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs);
+        return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs).withoutProxy();
+    }
+
+    /** Without {@code downloads.proxy}. It works on the text, because the histories of earlier releases have that key. */
+    public NormalForm withoutProxy() {
+        return new NormalForm(textWithoutProxy(yaml), keysWithoutProxy(contents), keysWithoutProxy(needs));
+    }
+
+    private static Map<String, String> keysWithoutProxy(Map<String, String> settings) {
+        var rest = new TreeMap<>(settings);
+        rest.keySet().removeIf(key -> key.startsWith("downloads.proxy"));
+        return rest;
+    }
+
+    /** Relies on the layout of {@link DocumentWriter}. An empty section has a meaning only beside programs. */
+    private static String textWithoutProxy(String yaml) {
+        var empty = yaml.contains("\nprograms:") ? "downloads: {}\n" : "";
+        return yaml.replaceFirst("(?md)^(downloads:\n(?:(?!  proxy:) .*\n)*+)  proxy:.*\n(?:    .*\n)*+", "$1")
+                .replaceFirst("(?md)^downloads:(?: \\{})?\n(?! )", empty);
     }
 
     /** Withholds the hidden values of charts, but for these texts. */
@@ -81,14 +99,23 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
 
     /**
      * A digest of the settings, with the texts of manifests, values and files. It is the same for a program's cluster and a document's, in
-     * any folder. It leaves out logins, secrets, hidden values of charts, and what only a plan reads: local charts, programs and images.
+     * any folder. It leaves out logins, the download proxy, secrets, hidden values of charts, and what only a plan reads: local charts, programs and images.
      */
     public static String digest(Cluster cluster) {
+        return digest(cluster, NormalForm::textWithoutProxy);
+    }
+
+    /** Whether a saved digest is this cluster's. Those of earlier releases include the download proxy. */
+    public static boolean isDigestOf(String saved, Cluster cluster) {
+        return saved.equals(digest(cluster)) || saved.equals(digest(cluster, text -> text));
+    }
+
+    private static String digest(Cluster cluster, UnaryOperator<String> filter) {
         var writer = new Writer(Sources.NONE, new TreeMap<>(), new TreeMap<>(), false);
         var contents = new ArrayList<String>();
         contents(cluster, Inventory.EMPTY, Sources.NONE, true)
                 .forEach((key, digest) -> contents.add(key.startsWith(JOB) ? digest : key + digest));
-        return Content.of(withoutValues(writer.yaml(named(cluster))) + new TreeSet<>(contents))
+        return Content.of(withoutValues(filter.apply(writer.yaml(named(cluster)))) + new TreeSet<>(contents))
                 .sha256();
     }
 

@@ -3,6 +3,7 @@ package io.kha.internal.download;
 import io.kha.HttpProxy;
 import io.kha.Secret;
 import io.kha.internal.util.HttpAnswer;
+import io.kha.internal.util.RetryAfter;
 import io.kha.internal.util.Shown;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -13,12 +14,13 @@ import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
 final class Get implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Get.class);
     private static final int REDIRECTS = 10;
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final String TELL = "downloadEnvironment(System.getenv())";
 
     private final URI first;
     private final Network network;
@@ -50,6 +52,14 @@ final class Get implements AutoCloseable {
 
     /** Returns an answer with the status 200 or, if there are headers that ask for a range, 206 or 416. */
     HttpAnswer send(List<String> range) throws Failed {
+        try {
+            return follow(range);
+        } catch (Failed e) {
+            throw e.with(Failed.Trait.REDIRECTED, isElsewhere());
+        }
+    }
+
+    private HttpAnswer follow(List<String> range) throws Failed {
         for (int redirects = 0; redirects <= REDIRECTS; redirects++) {
             var answer = ask(range);
             var status = answer.status();
@@ -104,6 +114,7 @@ final class Get implements AutoCloseable {
         var proxy = network.proxyFor(address);
         var next = proxy.map(Network::address).orElse(address);
         var peer = proxy.isPresent() ? "the proxy " + Addresses.hostAndPort(next) : server();
+        socket = null;
         try {
             var open = Sockets.connect(next, network.stall(), watcher);
             socket = open;
@@ -124,7 +135,9 @@ final class Get implements AutoCloseable {
         } catch (ProtocolException e) {
             throw notHttp(e);
         } catch (IOException e) {
-            throw because(unreached(peer, e), e);
+            throw because(unreached(peer, e), e)
+                    .with(Failed.Trait.UNREACHABLE, socket == null)
+                    .with(Failed.Trait.TLS, e instanceof SSLException);
         }
     }
 
@@ -194,18 +207,14 @@ final class Get implements AutoCloseable {
 
     private Failed refusal(HttpAnswer answer, String who) {
         var status = answer.status();
-        var after = answer.header("retry-after");
-        var wait = Duration.ofSeconds(after.matches("\\d{1,9}") ? Long.parseLong(after) : 0);
+        var wait = RetryAfter.of(answer::header);
         var later = "try again " + (wait.isZero() ? "later" : "in " + wait.toSeconds() + " s") + ", or use a mirror";
         var message =
                 switch (status) {
                     case 401, 403 -> who + " refuses access (status " + status + "): " + accessRemedy();
                     case 404, 410 ->
                         who + " has no such file (status " + status + "): check the version and the address";
-                    case 407 ->
-                        network.proxy().flatMap(HttpProxy::user).isPresent()
-                                ? "the proxy rejects the credentials (status 407): check its user and password"
-                                : "the proxy requires credentials (status 407): set its user and password";
+                    case 407 -> proxyRefusal(answer.header("proxy-authenticate"));
                     case 429 -> who + " limits the rate of requests (status 429): " + later;
                     default ->
                         who + " answers with the status " + status + ": "
@@ -214,8 +223,22 @@ final class Get implements AutoCloseable {
         if (status == 404) {
             return Failed.missing(message, first);
         }
-        var passes = Set.of(408, 429, 500, 502, 503, 504).contains(status) && wait.compareTo(LONGEST_WAIT) <= 0;
+        var passes = Set.of(408, 429, 500, 502, 503, 504).contains(status) && wait.compareTo(RetryAfter.LONGEST) <= 0;
         return passes ? Failed.passing(message, wait) : Failed.lasting(message);
+    }
+
+    private String proxyRefusal(String challenges) {
+        var schemes = Stream.of(challenges.replaceAll("\"[^\"]*\"", "").split(",", -1))
+                .map(challenge -> challenge.strip().split(" ", -1)[0])
+                .filter(word -> word.matches("[\\w-]{1,20}"))
+                .toList();
+        if (!schemes.isEmpty() && schemes.stream().noneMatch("Basic"::equalsIgnoreCase)) {
+            return "the proxy accepts only " + String.join(" or ", schemes)
+                    + " authentication, and kha supports only Basic (status 407): use a local proxy that logs in for you, such as Px or Cntlm, or use a mirror";
+        }
+        return network.proxyFor(address).flatMap(HttpProxy::user).isPresent()
+                ? "the proxy rejects the credentials (status 407): check its user and password"
+                : "the proxy requires credentials (status 407): set its user and password";
     }
 
     private String accessRemedy() {
@@ -235,15 +258,19 @@ final class Get implements AutoCloseable {
             }
             return Failed.lasting(
                     "the certificate of " + peer + " is not trusted (" + reason(root)
-                            + "): check the address, or add its CA to Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own keytool in runtime/bin)");
+                            + "): check the address, or add its CA to " + (network.machine().isPresent()
+                                    ? "the system's trust store or to the file that SSL_CERT_FILE names"
+                                    : "Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own keytool in runtime/bin). To trust the system's CAs, call " + TELL));
         }
         return Failed.passing(
                 peer + " cannot be reached ("
                         + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
                         + "): check the network"
-                        + (network.proxy().isPresent()
+                        + (network.proxyFor(address).isPresent()
                                 ? " and the settings of the proxy"
-                                : ", or set a proxy or a mirror in the definition's downloads (kha does not read HTTPS_PROXY)"));
+                                : ", or set a mirror in the definition's downloads, or a proxy there or in "
+                                        + (Addresses.isTls(address) ? "HTTPS_PROXY" : "HTTP_PROXY (HTTPS_PROXY is for https)")
+                                        + (network.machine().isPresent() ? "" : ", which needs " + TELL)));
     }
 
     private static Failed notHttp(ProtocolException e) {

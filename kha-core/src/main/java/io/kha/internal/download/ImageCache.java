@@ -32,6 +32,7 @@ public final class ImageCache {
     private final String program;
     private final Store store;
     private final Network network;
+    private final Routes routes;
     private final Map<String, List<String>> mirrors;
     private final Watcher watcher;
 
@@ -49,6 +50,7 @@ public final class ImageCache {
         this.program = program;
         this.store = new Store(folder, watcher);
         this.network = network;
+        this.routes = new Routes(network, watcher);
         this.mirrors = mirrors;
         this.watcher = watcher;
     }
@@ -114,7 +116,8 @@ public final class ImageCache {
             for (int i = 0; i < failures.length; i++) {
                 if (round == 1 || failures[i].isPassing()) {
                     try {
-                        return request.to(new Skopeo(program, servers.get(i), network, watcher));
+                        var server = servers.get(i);
+                        return routes.send(server, route -> request.to(new Skopeo(program, server, route, watcher)));
                     } catch (Failed e) {
                         failures[i] = e;
                         again |= e.isPassing();

@@ -4,8 +4,11 @@ import inet.ipaddr.IPAddressString;
 import io.kha.ErrorCode;
 import io.kha.HttpProxy;
 import io.kha.RegistryLogin;
+import io.kha.internal.model.DownloadEnvironment;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.Urls;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -13,51 +16,97 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * How this machine reaches servers. Neither the environment's nor the JVM's proxy is used.
+ * How this machine reaches servers. The JVM's proxy is not used.
  *
  * @param proxy the proxy for all servers but those of its {@code noProxy}
  * @param logins the logins for basic authentication, by origin. None follows a redirect to another scheme, host or port
  * @param authorities certificates in PEM that are trusted besides the JVM's; empty for none
  * @param stall how long a server may be silent: 30 seconds
  * @param pause the wait before the second of four attempts, which then doubles: one second
+ * @param machine the environment, if the caller gave it. Its proxy counts if there is no other; see {@link Routes}
  */
 public record Network(
         Optional<HttpProxy> proxy,
         Map<String, RegistryLogin> logins,
         String authorities,
         Duration stall,
-        Duration pause) {
+        Duration pause,
+        Optional<DownloadEnvironment> machine) {
 
     static final int ATTEMPTS = 4;
 
     /** Without a proxy and without logins. */
     public static Network direct() {
-        return new Network(Optional.empty(), Map.of(), "", Duration.ofSeconds(30), Duration.ofSeconds(1));
+        return new Network(Optional.empty(), Map.of(), "", Duration.ofSeconds(30), Duration.ofSeconds(1), Optional.empty());
+    }
+
+    /** Sets the environment; null for none. */
+    public Network in(@Nullable DownloadEnvironment environment) {
+        return new Network(proxy, logins, authorities, stall, pause, Optional.ofNullable(environment));
+    }
+
+    /** Without the environment's proxy. */
+    Network bypassing() {
+        return in(new DownloadEnvironment(Map.of()));
+    }
+
+    /** Whether a proxy of the environment is in use. */
+    public boolean hasEnvironmentProxy() {
+        return proxy.isEmpty() && (schemeProxy(true).isPresent() || schemeProxy(false).isPresent());
+    }
+
+    /** Whether Java's own settings, such as https.proxyHost, name a proxy for this address. */
+    public static boolean hasJavaProxy(URI address) {
+        var selector = ProxySelector.getDefault();
+        return selector != null
+                && Addresses.isValid(address)
+                && !selector.select(address).stream().allMatch(Proxy.NO_PROXY::equals);
+    }
+
+    /** TLS that also trusts the CAs of the system and the environment; empty without an environment. */
+    public Optional<SSLSocketFactory> systemTrust() {
+        return machine.map(SystemCas::pem).map(Sockets::factory);
+    }
+
+    /** A sentence to append if the environment's proxy for this address is unusable. Its value may have a password anywhere. */
+    String ignoredProxy(URI address) {
+        boolean tls = Addresses.isTls(address);
+        return machine.flatMap(it -> ProxyVariables.name(it, tls))
+                .filter(any -> schemeProxy(tls).isEmpty())
+                .map(name -> ". kha ignored " + name
+                        + ", which must name an HTTP proxy such as http://proxy.example.org:3128 (SOCKS is not supported)")
+                .orElse("");
+    }
+
+    private Optional<HttpProxy> schemeProxy(boolean tls) {
+        return proxy.or(() -> machine.flatMap(it -> ProxyVariables.proxy(it, tls)));
     }
 
     /** Sets the proxy. */
     public Network through(HttpProxy proxy) {
         address(proxy);
-        return new Network(Optional.of(proxy), logins, authorities, stall, pause);
+        return new Network(Optional.of(proxy), logins, authorities, stall, pause, machine);
     }
 
     /** Adds the login for all addresses with the scheme, host and port of {@code site}, such as a mirror or a registry. */
     public Network login(URI site, RegistryLogin login) {
         var more = new HashMap<>(logins);
         more.put(Addresses.origin(Addresses.require(site)), login);
-        return new Network(proxy, Map.copyOf(more), authorities, stall, pause);
+        return new Network(proxy, Map.copyOf(more), authorities, stall, pause, machine);
     }
 
     /** Adds trusted certificates, in PEM. */
     public Network trusting(String pem) {
-        return new Network(proxy, logins, authorities + pem + "\n", stall, pause);
+        return new Network(proxy, logins, authorities + pem + "\n", stall, pause, machine);
     }
 
     /** Sets the two times. */
     public Network waiting(Duration stall, Duration pause) {
-        return new Network(proxy, logins, authorities, stall, pause);
+        return new Network(proxy, logins, authorities, stall, pause, machine);
     }
 
     Duration pauseAfter(int attempt) {
@@ -66,9 +115,12 @@ public record Network(
 
     /** The proxy as programs of Go take it from their environment, with its password. */
     public Map<String, String> environment() {
-        return proxy.map(it -> Map.of(
-                        "HTTP_PROXY", url(it), "HTTPS_PROXY", url(it), "NO_PROXY", String.join(",", it.noProxy())))
-                .orElse(Map.of());
+        var variables = new HashMap<String, String>();
+        Map.of("HTTP_PROXY", false, "HTTPS_PROXY", true).forEach((name, tls) -> schemeProxy(tls).ifPresent(it -> {
+            variables.put(name, url(it));
+            variables.put("NO_PROXY", String.join(",", it.noProxy()));
+        }));
+        return variables;
     }
 
     private static String url(HttpProxy proxy) {
@@ -83,7 +135,7 @@ public record Network(
     }
 
     Optional<HttpProxy> proxyFor(URI address) {
-        return proxy.filter(p -> p.noProxy().stream().noneMatch(entry -> covers(entry, address)));
+        return schemeProxy(Addresses.isTls(address)).filter(p -> p.noProxy().stream().noneMatch(entry -> covers(entry, address)));
     }
 
     /** As Go reads NO_PROXY, so that an entry means the same here, on hosts and for skopeo. */
@@ -94,7 +146,9 @@ public record Network(
         }
         var host = Addresses.host(address);
         if (host.contains(":") || host.matches("[0-9.]+")) {
-            return new IPAddressString(entry).contains(new IPAddressString(host));
+            var range = new IPAddressString(entry).getAddress();
+            var own = new IPAddressString(host).getAddress();
+            return range != null && own != null && range.toPrefixBlock().contains(own);
         }
         return host.equals(entry) || host.endsWith(entry.startsWith(".") ? entry : "." + entry);
     }

@@ -117,7 +117,9 @@ final class Skopeo {
         }
         if (process.exitValue() != 0) {
             Stop.check(watcher); // Ctrl-C reaches skopeo too
-            throw failure(new String(Files.readAllBytes(work.resolve("err")), StandardCharsets.UTF_8));
+            var output = new String(Files.readAllBytes(work.resolve("err")), StandardCharsets.UTF_8);
+            var failure = failure(output);
+            throw failure instanceof Failed failed ? failed.ofGoProgram(output) : failure;
         }
     }
 

@@ -81,7 +81,7 @@ final class Sockets {
         return socket;
     }
 
-    private static SSLSocketFactory factory(String authorities) throws IOException {
+    static SSLSocketFactory factory(String authorities) {
         try {
             if (authorities.isBlank()) {
                 return SSLContext.getDefault().getSocketFactory();
@@ -105,7 +105,7 @@ final class Sockets {
             var context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
             return context.getSocketFactory();
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | IOException e) {
             throw ErrorCode.INVALID_FILE.exception(
                     "cannot read the CA certificates for downloads (" + e.getMessage() + "): give certificates in PEM",
                     e);

@@ -33,28 +33,36 @@ public final class Transfers {
 
     private final Network network;
     private final Watcher watcher;
+    final Routes routes;
 
     public Transfers(Network network, Watcher watcher) {
         this.network = network;
         this.watcher = watcher;
+        this.routes = new Routes(network, watcher);
     }
 
     /** Returns a small file. */
     public byte[] read(URI address, int largest) throws InterruptedException {
         Addresses.require(address);
         for (int attempt = 1; ; attempt++) {
-            try (var get = new Get(address, network, watcher)) {
-                var answer = get.send(List.of());
-                var all = new ByteArrayOutputStream();
-                var some = new byte[BUFFER];
-                for (int n = get.read(answer, some); n >= 0; n = get.read(answer, some)) {
-                    all.write(some, 0, n);
-                    requireAtMost(all.size(), largest);
-                }
-                return all.toByteArray();
+            try {
+                return routes.<byte[], Failed>send(address, route -> readOnce(address, largest, route));
             } catch (Failed e) {
                 awaitNext(address, attempt, e);
             }
+        }
+    }
+
+    private byte[] readOnce(URI address, int largest, Network route) throws Failed {
+        try (var get = new Get(address, route, watcher)) {
+            var answer = get.send(List.of());
+            var all = new ByteArrayOutputStream();
+            var some = new byte[BUFFER];
+            for (int n = get.read(answer, some); n >= 0; n = get.read(answer, some)) {
+                all.write(some, 0, n);
+                requireAtMost(all.size(), largest);
+            }
+            return all.toByteArray();
         }
     }
 
@@ -68,16 +76,8 @@ public final class Transfers {
         try (var file = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             var most = file.size();
             for (int attempt = 1; ; attempt++) {
-                try (var get = new Get(wanted.address(), network, watcher)) {
-                    var answer = get.send(range(file.size(), validator));
-                    if (answer.status() == 416) {
-                        return true; // nothing is missing, or the part is of another file: the digest tells
-                    }
-                    var total = prepare(answer, file, validator);
-                    requireAtMost(total, LARGEST);
-                    Disk.requireRoom(part, total - file.size());
-                    copy(get, answer, file, wanted.name(), total);
-                    return answer.status() == 206;
+                try {
+                    return routes.send(wanted.address(), route -> completeOnce(wanted, file, part, validator, route));
                 } catch (Failed e) {
                     if (file.size() >= most + HEADWAY) {
                         most = file.size();
@@ -86,6 +86,21 @@ public final class Transfers {
                     awaitNext(wanted.address(), attempt, e);
                 }
             }
+        }
+    }
+
+    private boolean completeOnce(Wanted wanted, FileChannel file, Path part, Path validator, Network route)
+            throws IOException {
+        try (var get = new Get(wanted.address(), route, watcher)) {
+            var answer = get.send(range(file.size(), validator));
+            if (answer.status() == 416) {
+                return true; // nothing is missing, or the part is of another file: the digest tells
+            }
+            var total = prepare(answer, file, validator);
+            requireAtMost(total, LARGEST);
+            Disk.requireRoom(part, total - file.size());
+            copy(get, answer, file, wanted.name(), total);
+            return answer.status() == 206;
         }
     }
 
@@ -159,6 +174,10 @@ public final class Transfers {
                     : ErrorCode.DOWNLOAD_REFUSED.exception(message, e);
         }
         LOG.debug("attempt {} at {}: {}", attempt, Addresses.shown(address), e.getMessage());
+        if (!e.notBefore().isZero()) {
+            watcher.notice("waiting " + e.notBefore().toSeconds() + " s to download " + Addresses.shown(address)
+                    + ", as the server asks");
+        }
         var pause = network.pauseAfter(attempt);
         Stop.pause(pause.compareTo(e.notBefore()) > 0 ? pause : e.notBefore(), watcher);
     }

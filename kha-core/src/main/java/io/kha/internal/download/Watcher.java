@@ -23,6 +23,9 @@ public interface Watcher {
     /** Called once when a call begins to wait for another thread or process that works on the same file or image. */
     default void waiting(String name) {}
 
+    /** Called with a sentence about a delay or a detour. */
+    default void notice(String text) {}
+
     /** Asked about ten times a second, also while kha waits for a server or for another process. */
     default boolean isCancelled() {
         return false;

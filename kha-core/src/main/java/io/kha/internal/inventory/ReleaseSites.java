@@ -1,5 +1,6 @@
 package io.kha.internal.inventory;
 
+import io.kha.Cluster;
 import io.kha.Downloads;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
@@ -9,6 +10,7 @@ import io.kha.internal.download.Fetched;
 import io.kha.internal.download.Network;
 import io.kha.internal.download.Wanted;
 import io.kha.internal.download.Watcher;
+import io.kha.internal.model.Draft;
 import io.kha.internal.releases.ReleaseFile;
 import java.net.URI;
 import java.nio.file.Path;
@@ -19,13 +21,17 @@ import java.util.Collection;
 public final class ReleaseSites implements ReleaseSource {
     private final DownloadCache cache;
 
-    public ReleaseSites(Path cache, Downloads downloads, Watcher watcher) {
-        this.cache = new DownloadCache(cache, network(downloads), watcher);
+    public ReleaseSites(Path cache, Cluster cluster, Watcher watcher) {
+        this.cache = new DownloadCache(cache, withLogins(network(cluster), cluster.downloads().orElseThrow()), watcher);
     }
 
-    /** The proxy, and the login for the mirrors. */
-    public static Network network(Downloads downloads) {
-        var network = downloads.proxy().map(Network.direct()::through).orElse(Network.direct());
+    /** The proxy and the CAs of this machine. */
+    public static Network network(Cluster cluster) {
+        var network = Network.direct().in(Draft.of(cluster).downloadEnvironment());
+        return cluster.downloads().flatMap(Downloads::proxy).map(network::through).orElse(network);
+    }
+
+    private static Network withLogins(Network network, Downloads downloads) {
         if (downloads.user().isPresent()) {
             var login = new RegistryLogin(
                     downloads.user().get(), downloads.password().orElseThrow());

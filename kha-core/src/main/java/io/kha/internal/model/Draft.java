@@ -69,6 +69,7 @@ public record Draft(
         @Nullable Hardening hardening,
         @Nullable Binaries binaries,
         SshLogin ssh,
+        @Nullable DownloadEnvironment downloadEnvironment,
         boolean forRenewal) {
 
     private static final VarHandle OF_CLUSTER = field("draft", Draft.class);

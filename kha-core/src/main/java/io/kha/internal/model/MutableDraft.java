@@ -61,6 +61,7 @@ public final class MutableDraft {
     public @Nullable Hardening hardening;
     public @Nullable Binaries binaries;
     public SshLogin ssh = SshLogin.defaults();
+    public @Nullable DownloadEnvironment downloadEnvironment;
 
     /** Whether the files that an apply sends may be missing. */
     public boolean forRenewal;
@@ -102,6 +103,7 @@ public final class MutableDraft {
         hardening = draft.hardening();
         binaries = draft.binaries();
         ssh = draft.ssh();
+        downloadEnvironment = draft.downloadEnvironment();
         forRenewal = draft.forRenewal();
     }
 
@@ -159,6 +161,7 @@ public final class MutableDraft {
                 hardening,
                 binaries,
                 ssh,
+                downloadEnvironment,
                 forRenewal);
     }
 }

@@ -166,7 +166,7 @@ public final class Inventories implements AutoCloseable {
 
     private ReleaseSource source(Cluster cluster, Watcher watcher) {
         return transport.needsDownloads()
-                ? new ReleaseSites(cache(), cluster.downloads().orElseThrow(), watcher)
+                ? new ReleaseSites(cache(), cluster, watcher)
                 : new StandInReleases(temporary().resolve("stand-ins"));
     }
 

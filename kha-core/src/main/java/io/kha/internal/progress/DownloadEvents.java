@@ -58,6 +58,11 @@ public final class DownloadEvents implements Watcher {
     }
 
     @Override
+    public void notice(String text) {
+        listener.accept(new Downloading(text));
+    }
+
+    @Override
     public boolean isCancelled() {
         return cancellation.isCancelled();
     }

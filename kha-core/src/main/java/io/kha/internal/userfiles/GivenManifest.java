@@ -19,8 +19,10 @@ import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocketFactory;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
@@ -38,8 +40,6 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
     public static final String NOT_DOWNLOADED = "cannot download ";
 
     private static final Pattern COMMENT = Pattern.compile("\\s*+(---)?\\s*+(#.*)?");
-    private static final int CONNECT = 10_000;
-    private static final int READ = 30_000;
 
     public GivenManifest(String source, String text, String trouble) {
         this(source, text, trouble, ErrorCode.INVALID_DEFINITION);
@@ -179,15 +179,18 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
 
     /** Downloads one by http or https, with the JVM's settings for proxies. */
     public static GivenManifest download(URI url) {
+        return download(url, Optional::empty);
+    }
+
+    /** The same, with other TLS settings to try if the JVM's fail. */
+    public static GivenManifest download(URI url, Supplier<Optional<SSLSocketFactory>> otherTls) {
         var source = Objects.requireNonNull(url, "manifest").toString();
         var shown = Logins.masked(source);
         if (!source.matches("(?i)https?://[^/]+.*") || url.getPort() > 65_535) {
             return new GivenManifest(source, "", "not an http or https URL: " + shown);
         }
         try {
-            var connection = (HttpURLConnection) url.toURL().openConnection();
-            connection.setConnectTimeout(CONNECT);
-            connection.setReadTimeout(READ);
+            var connection = JdkGet.send(url, otherTls);
             int status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK) {
                 var code = status == 429 || status >= 500 ? ErrorCode.DOWNLOAD_FAILED : ErrorCode.DOWNLOAD_REFUSED;
@@ -205,6 +208,9 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                     : ErrorCode.DOWNLOAD_FAILED;
             return new GivenManifest(
                     source, "", NOT_DOWNLOADED + shown + " (" + Logins.masked(e.toString()) + ")", code);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new GivenManifest(source, "", "the download was interrupted", ErrorCode.INTERRUPTED);
         }
     }
 

@@ -116,9 +116,11 @@ public final class HttpAnswer extends BulkStream {
             }
             int colon = line.indexOf(':');
             if (colon > 0) {
-                into.put(
-                        line.substring(0, colon).toLowerCase(Locale.ROOT),
-                        line.substring(colon + 1).strip());
+                var name = line.substring(0, colon).toLowerCase(Locale.ROOT);
+                into.merge( // a proxy offers each authentication scheme in a line of its own
+                        name,
+                        line.substring(colon + 1).strip(),
+                        (first, next) -> name.equals("proxy-authenticate") ? first + ", " + next : next);
             } else if (!Character.isWhitespace(line.charAt(0))) { // old servers fold long fields
                 throw notHttp(line);
             }

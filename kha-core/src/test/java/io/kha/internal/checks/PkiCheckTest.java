@@ -103,6 +103,7 @@ class PkiCheckTest {
                                 null,
                                 null,
                                 draft.ssh(),
+                                null,
                                 false),
                         findings);
         return findings.all();

@@ -16,6 +16,7 @@ import io.kha.RegistryLogin;
 import io.kha.Secret;
 import io.kha.fixtures.Needs;
 import io.kha.internal.inventory.InventoryReader;
+import io.kha.internal.model.DownloadEnvironment;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -262,6 +263,19 @@ class ImageCacheTest {
                     "from " + mirror.at("") + ": the registry limits the rate of pulls",
                     "nor from https://site.test: the proxy requires valid credentials");
             assertFalse(message.contains("hidden"), message);
+        }
+    }
+
+    @Test
+    void skopeoGetsTheEnvironmentsProxyAndCa() throws Exception {
+        var digest = registry.image("company", "1", true, "amd64");
+        var ca = Files.writeString(folder.resolve("ca.pem"), Site.AUTHORITY.certificate());
+        try (var proxy = Site.http(request -> request.tunnel(registry.port))) {
+            var variables = Map.of("https_proxy", "127.0.0.1:" + proxy.port(), "SSL_CERT_FILE", ca.toString());
+            var company = Network.direct()
+                    .in(new DownloadEnvironment(variables))
+                    .login(URI.create("https://site.test"), Registry.LOGIN);
+            assertEquals(digest, cache(company).pull("site.test/company:1", AMD64).get("amd64").digest());
         }
     }
 

@@ -96,7 +96,7 @@ public record History(List<Entry> entries) {
 
         /** For comparing, so without the hidden values of charts, of which entries have more or fewer. */
         public NormalForm form() {
-            return new NormalForm(definition, contents, needs).keeping(text -> false);
+            return new NormalForm(definition, contents, needs).withoutProxy().keeping(text -> false);
         }
 
         public Entry with(boolean end, Predicate<String> plainValues) {

@@ -1,0 +1,111 @@
+package io.kha.internal.download;
+
+import io.kha.internal.model.DownloadEnvironment;
+import io.kha.internal.util.Shown;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The CA certificates of the operating system, and those that the environment names. What cannot be read is skipped. */
+final class SystemCas {
+    private static final Logger LOG = LoggerFactory.getLogger(SystemCas.class);
+    private static final List<String> VARIABLES = List.of("SSL_CERT_FILE", "CURL_CA_BUNDLE");
+    private static final List<String> BUNDLES = List.of(
+            "/etc/ssl/certs/ca-certificates.crt", // Debian, Ubuntu, Arch, NixOS
+            "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", // RHEL, Fedora
+            "/etc/pki/tls/certs/ca-bundle.crt",
+            "/etc/ssl/ca-bundle.pem", // SUSE
+            "/etc/ssl/cert.pem"); // Alpine, macOS
+
+    /** Only Java for Windows has the first, and only Java for macOS the second. */
+    private static final List<String> STORES = List.of("Windows-ROOT", "KeychainStore");
+
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*+)-----END");
+    private static final int LARGEST = 16 << 20;
+
+    private SystemCas() {}
+
+    static String pem(DownloadEnvironment environment) {
+        var files = new ArrayList<File>();
+        VARIABLES.forEach(name -> files.add(new File(environment.value(name))));
+        Stream.of(environment.value("SSL_CERT_DIR").split(File.pathSeparator, -1))
+                .filter(directory -> !directory.isEmpty())
+                .flatMap(directory -> Stream.ofNullable(new File(directory).listFiles()))
+                .forEach(listed -> files.addAll(List.of(listed)));
+        BUNDLES.forEach(path -> files.add(new File(path)));
+        return Stream.concat(files.stream().map(SystemCas::inFile), STORES.stream().map(SystemCas::inStore))
+                .flatMap(List::stream)
+                .distinct()
+                .collect(Collectors.joining());
+    }
+
+    /** A sentence to append for each variable that names a file without certificates. */
+    static String unusable(DownloadEnvironment environment) {
+        return VARIABLES.stream()
+                .filter(name -> !environment.value(name).isEmpty())
+                .filter(name -> inFile(new File(environment.value(name))).isEmpty())
+                .map(name -> ". " + name + " names " + Shown.quoted(environment.value(name))
+                        + ", which is not a readable file of PEM certificates")
+                .collect(Collectors.joining());
+    }
+
+    private static List<String> inFile(File file) {
+        if (!file.isFile()) {
+            return List.of();
+        }
+        try (var in = new FileInputStream(file)) {
+            return BLOCK.matcher(new String(in.readNBytes(LARGEST), StandardCharsets.ISO_8859_1))
+                    .results()
+                    .flatMap(block -> ifValid(block.group(1)))
+                    .toList();
+        } catch (IOException e) {
+            LOG.debug("cannot read the CA certificates in {}", file, e);
+            return List.of();
+        }
+    }
+
+    private static Stream<String> ifValid(String base64) {
+        try {
+            var der = new ByteArrayInputStream(Base64.getMimeDecoder().decode(base64));
+            return Stream.of(block(CertificateFactory.getInstance("X.509").generateCertificate(der).getEncoded()));
+        } catch (CertificateException | IllegalArgumentException e) {
+            return Stream.empty();
+        }
+    }
+
+    private static List<String> inStore(String type) {
+        var found = new ArrayList<String>();
+        try {
+            var store = KeyStore.getInstance(type);
+            store.load(null, null);
+            for (var alias : Collections.list(store.aliases())) {
+                if (store.isCertificateEntry(alias)) {
+                    found.add(block(store.getCertificate(alias).getEncoded()));
+                }
+            }
+        } catch (GeneralSecurityException | IOException e) {
+            LOG.debug("no CA certificates from {}: {}", type, e.toString());
+        }
+        return found;
+    }
+
+    private static String block(byte[] der) {
+        return "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der)
+                + "\n-----END CERTIFICATE-----\n";
+    }
+}

@@ -1,0 +1,188 @@
+package io.kha.internal.download;
+
+import static io.kha.internal.download.Downloading.QUICK;
+import static io.kha.internal.download.Downloading.refused;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.*;
+
+import io.kha.DefinitionFiles;
+import io.kha.HttpProxy;
+import io.kha.KhaException;
+import io.kha.Secret;
+import io.kha.internal.inventory.ReleaseSites;
+import io.kha.internal.model.DownloadEnvironment;
+import io.kha.transport.Digests;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Downloads with the proxy and the CAs of the environment. */
+@Timeout(120)
+class RoutesTest {
+    private static final String TEXT = "{apiVersion: v1, kind: Namespace, metadata: {name: network}}\n";
+
+    @TempDir
+    Path folder;
+
+    private static Network in(String name, String value) {
+        return QUICK.in(new DownloadEnvironment(Map.of(name, value)));
+    }
+
+    private static String read(Network network, URI address) throws InterruptedException {
+        return new String(new Transfers(network, Watcher.NONE).read(address, 1 << 20), UTF_8);
+    }
+
+    private static Socket closedPort() throws IOException {
+        var socket = new Socket();
+        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return socket;
+    }
+
+    private String caFile() throws IOException {
+        var damaged = "# Zürich\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n";
+        var text = (damaged + Site.AUTHORITY.certificate()).replace("\n", "\r\n");
+        return Files.writeString(folder.resolve("ca.pem"), text).toString();
+    }
+
+    private DefinitionFiles definition(URI manifest) throws IOException {
+        var text = "{name: a, kubernetes: 1.36.2, masters: [10.0.0.1], network: {podSubnet: 10.244.0.0/16, manifest: '"
+                + manifest + "'}}";
+        return DefinitionFiles.of(Files.writeString(folder.resolve("cluster.yaml"), text));
+    }
+
+    private static String manifest(DefinitionFiles files, Map<String, String> variables) {
+        return files.downloadEnvironment(variables).read().network().manifest().orElseThrow();
+    }
+
+    @Test
+    void oneCallServesManifestsAndLaterDownloads() throws Exception {
+        try (var site = Site.https(r -> r.send(200, TEXT));
+                var proxy = Site.http(r -> r.tunnel(site.port()));
+                var closed = closedPort()) {
+            var url = URI.create("https://127.0.0.1:" + closed.getLocalPort() + "/a.yaml");
+            var cluster = definition(url)
+                    .downloadEnvironment(Map.of("https_proxy", "me:hidden@127.0.0.1:" + proxy.port(), "SSL_CERT_FILE", caFile()))
+                    .read()
+                    .with(c -> c.kubernetes("1.36.3"));
+            assertEquals(TEXT, cluster.network().manifest().orElseThrow());
+            var network = ReleaseSites.network(cluster);
+            assertEquals(TEXT, read(network, url));
+            assertEquals("Basic " + Get.basic("me", Secret.of("hidden")), proxy.headers("proxy-authorization").get(0));
+            assertFalse(network.toString().contains("hidden"));
+        }
+    }
+
+    @Test
+    void casAreAddedOnlyWhenTold_andAStaleFileTakesNoneAway() throws Exception {
+        try (var site = Site.https(r -> r.send(200, TEXT))) {
+            var url = site.at("/a.yaml");
+            var files = definition(url);
+            assertThrows(KhaException.class, files::read);
+            assertEquals(TEXT, manifest(files, Map.of("CURL_CA_BUNDLE", caFile())));
+            assertEquals(TEXT, manifest(files, Map.of("SSL_CERT_DIR", folder.toString())));
+            var stale = new DownloadEnvironment(Map.of("SSL_CERT_FILE", folder + "/gone"));
+            assertEquals(TEXT, read(QUICK.in(stale), url));
+            refused(() -> read(Network.direct().in(stale), url), "is not trusted", "not a readable file of PEM");
+            assertTrue(SystemCas.pem(stale).contains("BEGIN CERTIFICATE"), "the system's bundle");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {403, 407, 502, 200})
+    void aMirrorThatTheProxyDoesNotServeIsAskedDirectly(int status) throws Exception {
+        var digest = Digests.sha256(TEXT.getBytes(UTF_8));
+        try (var site = Site.http(r -> r.send(200, r.path().endsWith(".sha256") ? digest : TEXT));
+                var proxy = Site.http(r -> r.send(status, "<html><body>Blocked</body></html>"))) {
+            var address = proxy.at("").toString();
+            for (var wanted : List.of(Wanted.pinned(site.at("/a"), digest), Wanted.listed(site.at("/a"), site.at("/a.sha256")))) {
+                proxy.requests.clear();
+                var cache = new DownloadCache(Files.createTempDirectory(folder, ""), in("http_proxy", address), Watcher.NONE);
+                assertEquals(TEXT, Files.readString(cache.fetch(wanted).file()));
+                assertEquals(1, proxy.requests.size());
+            }
+            assertEquals(TEXT, manifest(definition(site.at("/a.yaml")), Map.of("http_proxy", address)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http://me:hidden@127.0.0.1:", "socks5://me:hidden@127.0.0.1:", "hidden ::"})
+    void anUnusableProxyStopsNoDownload_andIsNamedIfOneFails(String start) throws Exception {
+        try (var site = Site.https(r -> r.send(r.path().equals("/a") ? 200 : 404, TEXT));
+                var closed = closedPort()) {
+            var network = in("HTTPS_PROXY", start + closed.getLocalPort());
+            assertEquals(TEXT, read(network, site.at("/a")));
+            var e = assertThrows(KhaException.class, () -> read(network, site.at("/b")));
+            assertEquals(site.at("/b"), DownloadCache.missing(e).orElseThrow());
+            assertTrue(e.getMessage().contains(start.startsWith("http") ? "environment's proxy" : "ignored HTTPS_PROXY"));
+            assertFalse(e.getMessage().contains("hidden"), e::getMessage);
+        }
+    }
+
+    @Test
+    void aRedirectOutOfNoProxyFallsBackToo_butTheDefinitionsProxyNever() throws Exception {
+        try (var store = Site.https(r -> r.send(200, TEXT));
+                var site = Site.https(r -> r.send(302, "", "Location: " + store.at("/a")));
+                var proxy = Site.http(r -> r.send(403, ""))) {
+            var address = proxy.at("").toString();
+            var network = QUICK.in(new DownloadEnvironment(Map.of("HTTPS_PROXY", address, "NO_PROXY", "127.0.0.1:" + site.port())));
+            assertEquals(TEXT, read(network, site.at("/a")));
+            assertEquals(List.of("127.0.0.1:" + store.port()), proxy.headers("host"));
+            refused(() -> read(network.through(HttpProxy.at(address)), site.at("/a")), "status 403");
+        }
+    }
+
+    @Test
+    void aProxyWithoutBasicAuthenticationIsNotBlamedOnThePassword() throws Exception {
+        var offers = List.of("Proxy-Authenticate: Negotiate", "Proxy-Authenticate: Basic realm=\"a, b\"");
+        try (var proxy = Site.http(r -> r.send(407, "", offers.get(r.number()), "Proxy-Authenticate: NTLM"));
+                var closed = closedPort()) {
+            var network = in("HTTPS_PROXY", "me:x@127.0.0.1:" + proxy.port());
+            var url = URI.create("https://127.0.0.1:" + closed.getLocalPort());
+            refused(() -> read(network, url), "accepts only Negotiate or NTLM");
+            refused(() -> read(network, url), "rejects the credentials");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"60", "Fri, 31 Dec 1999 23:59:00 GMT"})
+    void aMinuteOfRetryAfterIsAnnounced_andCanBeCancelled(String after) throws Exception {
+        var notices = new ArrayList<String>();
+        var watcher = new Watcher() {
+            @Override
+            public void notice(String text) {
+                notices.add(text);
+            }
+
+            @Override
+            public boolean isCancelled() {
+                return !notices.isEmpty();
+            }
+        };
+        try (var site = Site.http(r -> r.send(429, "", "Retry-After: " + after, "Date: Fri, 31 Dec 1999 23:58:00 GMT"))) {
+            refused(() -> new Transfers(QUICK, watcher).read(site.at("/a"), 1), "was cancelled");
+            assertEquals(List.of("waiting 60 s to download " + site.at("/a") + ", as the server asks"), notices);
+        }
+    }
+
+    @Test
+    void aManifestWaitsForRetryAfterToo() throws Exception {
+        try (var site = Site.http(r -> r.send(r.number() == 0 ? 429 : 200, TEXT, "Retry-After: 1"))) {
+            long start = System.nanoTime();
+            assertEquals(TEXT, manifest(definition(site.at("/a.yaml")), Map.of()));
+            assertTrue(Duration.ofNanos(System.nanoTime() - start).toSeconds() >= 1);
+        }
+    }
+}
