@@ -25,7 +25,7 @@ public record Authority(String certificate, Secret key, String trouble) {
         var crt = GivenFile.read(Objects.requireNonNull(certificate, "certificate"));
         var pem = GivenFile.read(Objects.requireNonNull(key, "key"));
         return new Authority(
-                GivenText.of(DerText.pem(crt.bytes())),
+                GivenText.verbatim(DerText.pem(crt.bytes())),
                 Secret.of(DerText.pem(pem.bytes())),
                 crt.trouble().isEmpty() ? pem.trouble() : crt.trouble());
     }

@@ -4,6 +4,7 @@ import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.LineEndings;
 import io.kha.transport.Content;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,14 +36,14 @@ public final class ConfigFile {
         this.trouble = trouble;
     }
 
-    /** Returns a file with a text that plans may show, and the mode 0644. */
+    /** Returns a file with a text that plans may show, and the mode 0644. CRLF becomes LF only if it ends a leading {@code #!} line. */
     public static ConfigFile text(String text) {
-        return new ConfigFile(Content.of(Objects.requireNonNull(text, "text")), "0644", "");
+        return new ConfigFile(Content.of(LineEndings.scriptToLf(Objects.requireNonNull(text, "text"))), "0644", "");
     }
 
     /**
      * Returns a file with the text of a file on this machine, which plans may show, and the mode 0644. The file is read now. If it cannot
-     * be read or is empty, building the cluster fails with the reason.
+     * be read or is empty, building the cluster fails with the reason. CRLF line endings become LF.
      */
     public static ConfigFile file(Path file) {
         var given = GivenFile.read(Objects.requireNonNull(file, "file")).asText(file);
@@ -52,9 +53,11 @@ public final class ConfigFile {
         return new ConfigFile(Content.of(GivenText.of(given.bytes())), "0644", trouble);
     }
 
-    /** Returns a file with bytes that no output shows, and the mode 0600. */
+    /** Returns a file with bytes that no output shows, and the mode 0600. Only a script is converted, as by {@link #text}. */
     public static ConfigFile secret(Secret secret) {
-        return new ConfigFile(Content.of(Objects.requireNonNull(secret, "secret")), "0600", "");
+        var bytes = Objects.requireNonNull(secret, "secret").reveal();
+        var usable = LineEndings.isCrlfScript(bytes) ? Secret.of(LineEndings.toLf(bytes)) : secret;
+        return new ConfigFile(Content.of(usable), "0600", "");
     }
 
     /** Sets the permissions, in octal: {@code 0755} or {@code 755}. */

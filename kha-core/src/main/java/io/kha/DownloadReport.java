@@ -47,7 +47,7 @@ public final class DownloadReport implements JsonDocument {
     /** Returns this report as JSON. */
     @Override
     public String toJson() {
-        return Forms.indented(this).replace("\r\n", "\n") + "\n";
+        return Forms.indented(this) + "\n";
     }
 
     /** Returns the report for a person. */

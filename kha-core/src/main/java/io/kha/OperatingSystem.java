@@ -5,6 +5,7 @@ import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.LineEndings;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -100,7 +101,7 @@ public final class OperatingSystem {
     public OperatingSystem repository(String name, String text) {
         return repository(
                 Objects.requireNonNull(name, "name"),
-                GivenText.unmarked(Objects.requireNonNull(text, "text")),
+                LineEndings.toLf(GivenText.unmarked(Objects.requireNonNull(text, "text"))),
                 values.trouble);
     }
 

@@ -91,7 +91,7 @@ final class Init extends Subcommand {
 
     private static String resource(String name) throws IOException {
         try (var in = Objects.requireNonNull(Init.class.getResourceAsStream(name))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
         }
     }
 }

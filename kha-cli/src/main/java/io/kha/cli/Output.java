@@ -54,7 +54,7 @@ final class Output {
                     ? written
                     : new ObjectMapper().valueToTree(last).toPrettyString();
             printed = true;
-            out.accept(text.stripTrailing() + "\n");
+            out.accept(text.replace("\r\n", "\n").stripTrailing() + "\n");
         }
     }
 }

@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.Secret;
 import io.kha.internal.shell.BackgroundThreads;
 import io.kha.internal.shell.ShellConnection;
+import io.kha.internal.util.Resources;
 import io.kha.transport.Batch;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Connection;
@@ -18,9 +19,6 @@ import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import io.kha.transport.Watch;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -230,12 +228,8 @@ public final class TransportKit {
     }
 
     private List<String> script(String action) {
-        try (var in = Objects.requireNonNull(TransportKit.class.getResourceAsStream("kit.sh"))) {
-            var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return List.of("sh", "-c", text, "kit", action, folder, ShellConnection.STATE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        var text = Resources.text(TransportKit.class, "kit.sh");
+        return List.of("sh", "-c", text, "kit", action, folder, ShellConnection.STATE);
     }
 
     private static Op exec(List<String> argv) {

@@ -3,6 +3,7 @@ package io.kha.internal.ansible;
 import io.kha.Problem;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,7 +89,7 @@ final class InventoryFiles {
         try (var paths = Files.list(place)) {
             paths.filter(path -> !name(path).startsWith(".") && !name(path).endsWith("~"))
                     .filter(wanted.and(path -> Files.isRegularFile(path) || Files.isDirectory(path)))
-                    .sorted()
+                    .sorted(LocalPaths.ORDER)
                     .forEach(path -> each(path, wanted, read));
         } catch (IOException | UncheckedIOException e) {
             error(place, "the directory cannot be read: " + e.getMessage(), "make it readable for this user");

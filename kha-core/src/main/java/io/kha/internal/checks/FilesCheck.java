@@ -8,6 +8,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.RegistryHosts;
+import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Content;
@@ -143,6 +144,12 @@ final class FilesCheck implements Check {
                     "check the secret's source; if you mean an empty file, give it as plain text");
         } else if (file.content().size() >= Read.File.LIMIT) {
             findings.error(where, "the file has 1 MiB or more", "install large files on the hosts as packages");
+        } else if (file.content() instanceof Content.Hidden
+                && LineEndings.isCrlfText(file.content().inline())) {
+            findings.warning(
+                    where,
+                    "the secret has CRLF line endings, and kha copies a secret unchanged",
+                    "save it with LF, unless the CRs are part of the secret");
         }
         if (!file.mode().matches("0[0-7]{3}")) {
             findings.error(

@@ -18,7 +18,7 @@ final class AddonSettings {
     /** The line end that editors and `echo` leave in a file is no part of a value of one line. */
     private static final Codec<Secret> SECRET = new ContentCodec<>(
             true,
-            bytes -> Secret.of(GivenText.of(bytes).replaceFirst("^(.*)\\R\\z", "$1")),
+            bytes -> Secret.of(GivenText.verbatim(bytes).replaceFirst("^(.*)\\R\\z", "$1")),
             secret -> "",
             ContentCodec.Flaw::ofText);
 

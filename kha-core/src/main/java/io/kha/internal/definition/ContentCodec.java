@@ -48,6 +48,9 @@ record ContentCodec<T>(
     /** A certificate, in PEM form or as a DER file. */
     static final Codec<String> CERTIFICATE = new ContentCodec<>(false, b -> GivenText.of(DerText.pem(b)), text -> text);
 
+    /** A CA of the cluster keeps its line endings: masters may have a copy of the very file. kha itself writes it with LF. */
+    static final Codec<String> CA = new ContentCodec<>(false, b -> GivenText.verbatim(DerText.pem(b)), text -> text);
+
     /** A private key, in the same forms. */
     static final Codec<Secret> KEY = new ContentCodec<>(true, b -> Secret.of(DerText.pem(b)), key -> "");
 

@@ -7,6 +7,7 @@ import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
 import io.kha.Secret;
+import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Content;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ final class FileSettings {
             "secret",
             "{file: webhook.conf}",
             "The source of secret content, such as {file: PATH}. kha never prints this content.",
-            new ContentCodec<Secret>(true, Secret::of, secret -> ""),
+            new ContentCodec<Secret>(true, bytes -> Secret.of(LineEndings.scriptToLf(bytes)), secret -> ""),
             file -> ((Content.Hidden) file.content()).secret(),
             ConfigFile::secret);
 

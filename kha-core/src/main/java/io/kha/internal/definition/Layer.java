@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 
@@ -13,7 +14,7 @@ record Layer(Path file, String name) {
     }
 
     Path resolve(String path) {
-        return path.startsWith("~/") ? Environment.expanded(Path.of(path)) : file.resolveSibling(path);
+        return LocalPaths.withSlashes(path).startsWith("~/") ? Environment.expanded(Path.of(path)) : file.resolveSibling(path);
     }
 
     Path folder() {

@@ -11,6 +11,7 @@ import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.Draft;
 import io.kha.internal.step.AllAddons;
+import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.YamlTrees;
@@ -266,13 +267,13 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
             var text = value.toString();
             var reference = reference(where);
             if (reference.isPresent()) {
-                contents.put(where, digest(Content.of(text)));
+                contents.put(where, digest(Content.of(LineEndings.toLf(text))));
                 return reference.get();
             }
             boolean whole = SecretRule.looksSecret(key, "x") && SecretRule.looksSecret(key, text);
             var masked = whole ? WITHHELD : SecretRule.masked(text);
             if (masked.equals(text) && !text.contains(WITHHELD)) {
-                return value;
+                return where.startsWith("pki.") && value instanceof String ? LineEndings.toLf(text) : value;
             }
             needs.put(where, "a value that looks secret, in place of " + WITHHELD);
             return masked.replace(SecretRule.MASK, WITHHELD);

@@ -14,7 +14,7 @@ final class PkiSettings {
                     "certificate",
                     "{file: ca.crt}",
                     "The CA certificate, as inline PEM or as a file in PEM or DER format.",
-                    ContentCodec.CERTIFICATE,
+                    ContentCodec.CA,
                     Authority::certificate,
                     (ca, certificate) -> new Authority(certificate, ca.key(), ""))
             .required(

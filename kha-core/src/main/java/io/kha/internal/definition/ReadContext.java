@@ -9,6 +9,7 @@ import io.kha.Wording;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.Shown;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -186,13 +187,17 @@ final class ReadContext {
 
     private Path noted(Value value, String text, Layer layer, Path path) {
         var absolute = path.toAbsolutePath();
-        var written = text;
+        var written = LocalPaths.withSlashes(text);
         if (purpose == Purpose.VALIDATE) { // what is printed can be saved in any folder
             written = absolute.toString();
         } else if (layers.size() > 1
-                && !text.matches("~?/.*")
+                && !written.matches("~?/.*")
                 && !layer.folder().equals(top.folder())) {
-            written = top.folder().relativize(layer.folder()).resolve(text).toString();
+            // On Windows, no relative path leads to another drive.
+            var folder = Objects.equals(top.folder().getRoot(), layer.folder().getRoot())
+                    ? top.folder().relativize(layer.folder())
+                    : layer.folder();
+            written = LocalPaths.withSlashes(folder.resolve(text).toString());
         }
         named(value, written);
         sources.paths().put(absolute.toString(), written);

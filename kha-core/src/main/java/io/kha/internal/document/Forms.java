@@ -35,6 +35,7 @@ import io.kha.Secret;
 import io.kha.Version;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.LineEndings;
 import io.kha.transport.TransportException;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
@@ -177,7 +178,7 @@ public final class Forms {
     }
 
     public static String indented(JsonDocument value) {
-        return JsonTrees.JSON.valueToTree(value).toPrettyString();
+        return LineEndings.toLf(JsonTrees.JSON.valueToTree(value).toPrettyString());
     }
 
     /** For a result whose JSON is the format of a file, with a writer of its own. */

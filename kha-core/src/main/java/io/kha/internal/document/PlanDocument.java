@@ -21,6 +21,7 @@ import io.kha.internal.step.Agenda;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.JsonSize;
+import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -159,7 +160,7 @@ public record PlanDocument(
             if (addresses.isEmpty()) {
                 tree.remove("addresses");
             }
-            return JSON.writeValueAsString(tree) + "\n";
+            return LineEndings.toLf(JSON.writeValueAsString(tree)) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }

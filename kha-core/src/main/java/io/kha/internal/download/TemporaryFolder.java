@@ -10,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.util.Comparator;
 
 /**
  * A temporary folder that is removed even if its process was killed: each process keeps a lock in its folder, and the next process removes
@@ -79,7 +78,7 @@ public final class TemporaryFolder implements AutoCloseable {
     private static void removeIfLeft(Path other) {
         try (var lock = FileChannel.open(other.resolve(LOCK), StandardOpenOption.WRITE)) {
             if (lock.tryLock() != null) {
-                delete(other);
+                delete(other, lock);
             }
         } catch (IOException | OverlappingFileLockException e) {
             return; // another process or thread was faster
@@ -88,16 +87,20 @@ public final class TemporaryFolder implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (lock) {
-            delete(folder);
-        }
+        delete(folder, lock);
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+    /** The lock goes last, so that another process can finish the work. Windows keeps a directory while a file in it is open. */
+    private static void delete(Path folder, FileChannel lock) throws IOException {
+        var lockFile = folder.resolve(LOCK);
+        try (lock) {
+            for (var file : Disk.tree(folder)) {
+                if (!file.equals(folder) && !file.equals(lockFile)) {
+                    Files.delete(file);
+                }
             }
         }
+        Files.deleteIfExists(lockFile);
+        Files.deleteIfExists(folder);
     }
 }

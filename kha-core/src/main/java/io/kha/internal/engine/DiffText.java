@@ -16,10 +16,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Shows operations as the lines of a diff. */
 final class DiffText {
+    private static final Pattern LINE_ENDING = Pattern.compile("\r\n?|\n");
+
     /** Many hosts get the same change of a file. Its lines are computed once, and shared by their steps. */
     private final Map<Edit, List<String>> shown = new HashMap<>();
 
@@ -87,6 +91,9 @@ final class DiffText {
         if (old.isEmpty()) {
             return wanted.stream().map(line -> "  + " + masked.apply(line)).toList();
         }
+        if (old.equals(wanted) && !before.equals(after)) {
+            return List.of("  only line endings differ: " + endings(before) + " -> " + endings(after));
+        }
         if (!ours && !edits(old, wanted)) {
             var lines = new ArrayList<String>();
             lines.add("  - " + old.size() + " lines that are not kha's, sha256 "
@@ -99,6 +106,17 @@ final class DiffText {
                 .skip(2)
                 .map(line -> "  " + line.charAt(0) + masked.apply(line.substring(1)))
                 .toList();
+    }
+
+    private static String endings(String text) {
+        var kinds = LINE_ENDING
+                .matcher(text)
+                .results()
+                .map(found -> found.group().replace("\r", "CR").replace("\n", "LF"))
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        boolean ended = text.endsWith("\n") || text.endsWith("\r");
+        return kinds.isEmpty() ? "none" : kinds + (ended ? "" : " (none after the last line)");
     }
 
     /**

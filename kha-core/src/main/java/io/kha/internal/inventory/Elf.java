@@ -1,6 +1,7 @@
 package io.kha.internal.inventory;
 
 import io.kha.ErrorCode;
+import io.kha.internal.util.LineEndings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ public final class Elf {
     /** Reads the start of a program or script. */
     static Elf of(Path program) throws IOException {
         try (var in = Files.newInputStream(program)) {
-            return new Elf(program, in.readNBytes(20));
+            return new Elf(program, in.readNBytes(256)); // as much as Linux reads of a #! line
         }
     }
 
@@ -60,6 +61,14 @@ public final class Elf {
     /** Whether Linux can start the file: an ELF file or a script. */
     boolean isProgram() {
         return machine().isPresent() || head.length >= 2 && head[0] == '#' && head[1] == '!';
+    }
+
+    /** Fails for a script with CRLF, such as a CNI plugin: executables are sent as they are. */
+    void refuseCrlf() {
+        if (LineEndings.isCrlfScript(head)) {
+            throw ErrorCode.INVALID_FILE.exception(program
+                    + " is a script with CRLF line endings, which Linux cannot run: save it with LF, and set eol=lf for it in .gitattributes");
+        }
     }
 
     /** Fails if Linux cannot start the file. */

@@ -8,6 +8,7 @@ import io.kha.internal.model.Charts;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.userfiles.ProgramFolder;
+import io.kha.internal.util.LocalPaths;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
 import java.io.IOException;
@@ -159,6 +160,7 @@ public final class InventoryReader implements AutoCloseable {
             if (!program.getKey().startsWith("cni/")) {
                 elf.requireProgram();
             }
+            elf.refuseCrlf();
             elf.machine().ifPresent(machine -> machines.put(program.getKey(), machine));
         }
         var etcd = programs.get("etcd");
@@ -190,7 +192,7 @@ public final class InventoryReader implements AutoCloseable {
 
     void plugins(Map<String, Content.Local> programs, Path folder) throws IOException {
         try (var files = Files.walk(folder)) {
-            for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
+            for (var file : files.filter(Files::isRegularFile).sorted(LocalPaths.ORDER).toList()) {
                 if (Elf.of(file).isProgram()) { // whether or not whoever packed it kept the execute bit
                     programs.put("cni/" + file.getFileName(), cache.content(file));
                 }
@@ -209,7 +211,7 @@ public final class InventoryReader implements AutoCloseable {
             if (Files.isDirectory(path)) {
                 var found = all.size();
                 try (var files = Files.list(path)) {
-                    for (var file : files.sorted().toList()) {
+                    for (var file : files.sorted(LocalPaths.ORDER).toList()) {
                         if (ImageArchive.is(file)
                                 && (file.toString().endsWith(".tar")
                                         || cache.images(file).isPresent())) {

@@ -3,10 +3,11 @@ package io.kha.internal.inventory;
 import io.kha.ErrorCode;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.model.Charts;
+import io.kha.internal.util.LineEndings;
+import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Digests;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Packs the folders of charts into temporary archives. Equal files give an equal archive, whatever their times and owners. Thread-safe. */
+/** Packs the folders of charts into temporary archives. Equal files give an equal archive, whatever their times, owners and line endings. Thread-safe. */
 final class PackedCharts implements AutoCloseable {
     private static final long LIMIT = 64 << 20; // a master unpacks it in memory
 
@@ -38,19 +39,20 @@ final class PackedCharts implements AutoCloseable {
             var files = new TreeMap<String, Path>();
             found.filter(Files::isRegularFile)
                     .forEach(file -> files.put(
-                            "chart/" + folder.relativize(file).toString().replace(File.separatorChar, '/'), file));
-            files.keySet().removeIf(name -> name.contains("/.git/"));
+                            "chart/" + LocalPaths.withSlashes(folder.relativize(file).toString()), file));
+            files.keySet().removeIf(name -> name.contains("/.git/") || name.endsWith("/.DS_Store"));
             for (var file : files.entrySet()) {
                 var entry = new TarArchiveEntry(file.getKey());
                 entry.setModTime(0);
                 entry.setUserName("");
-                entry.setSize(Files.size(file.getValue()));
-                if (bytes.size() + entry.getSize() > LIMIT) {
+                if (bytes.size() + Files.size(file.getValue()) > LIMIT) {
                     throw ErrorCode.INVALID_FILE.exception("the chart's directory " + folder + " has more than "
                             + (LIMIT >> 20) + " MiB: make an archive with `helm package`, and give that");
                 }
+                var content = LineEndings.toLf(Files.readAllBytes(file.getValue()));
+                entry.setSize(content.length);
                 tar.putArchiveEntry(entry);
-                Files.copy(file.getValue(), tar);
+                tar.write(content);
                 tar.closeArchiveEntry();
             }
         }

@@ -5,9 +5,9 @@ import freemarker.core.TemplateClassResolver;
 import freemarker.template.Configuration;
 import freemarker.template.Template;
 import freemarker.template.TemplateExceptionHandler;
+import io.kha.internal.util.Resources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** Reads the resource files of this package, as plain text or as templates. A missing variable of a template is an error. */
@@ -18,14 +18,7 @@ public final class Templates {
 
     /** The text of a file. */
     public static String text(String name) {
-        try (var in = Templates.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalArgumentException("no resource " + name);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(Templates.class, name);
     }
 
     /** Reads a template, {@code .ftl}. */

@@ -5,6 +5,8 @@ import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.LineEndings;
+import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.Logins;
 import io.kha.internal.util.ManifestObjects;
 import io.kha.internal.util.Tabs;
@@ -56,7 +58,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                     "",
                     "the manifest's text looks like a name, not like YAML. Pass a file as a Path, and a URL as a URI");
         }
-        return checked("", GivenText.unmarked(text.endsWith("\n") ? text : text + "\n"));
+        return checked("", LineEndings.toLf(GivenText.unmarked(text.endsWith("\n") ? text : text + "\n")));
     }
 
     /** Stands in for a URL that is not asked. */
@@ -97,7 +99,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
         try (var files = Files.list(path)) {
             var manifests = files.filter(file ->
                             file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)") && !Files.isDirectory(file))
-                    .sorted()
+                    .sorted(LocalPaths.ORDER)
                     .toList();
             for (var file : manifests) { // first, because its patches are no whole objects
                 if (file.getFileName().toString().startsWith("kustomization.")) {

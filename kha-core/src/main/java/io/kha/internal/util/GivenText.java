@@ -47,8 +47,13 @@ public final class GivenText {
         return WEB_PAGE.matcher(text).lookingAt();
     }
 
-    /** The text of a file's bytes, without a byte-order mark. */
+    /** The text of a file's bytes, with LF line endings and without a byte-order mark. */
     public static String of(byte[] bytes) {
+        return LineEndings.toLf(verbatim(bytes));
+    }
+
+    /** The same with the line endings of the file, for secrets and for what is compared with a copy on a host. */
+    public static String verbatim(byte[] bytes) {
         // In pieces, because new String needs four times a file's size if one character is outside Latin-1.
         var decoder = charset(bytes).newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
         var in = ByteBuffer.wrap(bytes);

@@ -84,7 +84,8 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
             if (has.kind() == FileState.Kind.DIRECTORY) {
                 folders.add(path);
             } else if (!has.sha256().equals(file.content().sha256())) {
-                (has.exists() && !noted.contains(path) ? foreign : changed).add(path);
+                boolean writable = !has.exists() || noted.contains(path) || DefinedFiles.mayTakeOver(seen, path, file);
+                (writable ? changed : foreign).add(path);
             }
         });
         if (!folders.isEmpty()) {

@@ -49,8 +49,9 @@ public final class AuthoritiesPlaced extends NamedStep {
             var present = ca.present(fleet);
             var given = ca.given(fleet.cluster());
             given.ifPresent(g -> {
-                present.remove(Content.of(g.certificate()).sha256()); // an operator may have copied the given text
-                present.putIfAbsent(Content.of(CaFiles.read(g).certificate()).sha256(), seen.host());
+                var written = Content.of(CaFiles.read(g).certificate()).sha256();
+                CaFiles.digests(g).stream().filter(copy -> !copy.equals(written)).forEach(present::remove);
+                present.putIfAbsent(written, seen.host());
             });
             if (present.size() > 1 && !differsByRotation(ca, fleet)) {
                 if (given.isPresent() && ca.present(fleet).size() == 1) {

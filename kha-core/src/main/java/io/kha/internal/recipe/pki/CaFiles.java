@@ -5,15 +5,18 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Rotation;
+import io.kha.Secret;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.KeyMaker;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
+import io.kha.internal.pki.PemText;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.LineEndings;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -25,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The CAs of a cluster, and the paths of their files on every master. */
 public enum CaFiles {
@@ -60,6 +64,14 @@ public enum CaFiles {
     /** Reads a given CA: the CA certificate alone, without other certificates in the text. */
     public static CertificateAuthority read(Authority given) {
         return CertificateAuthority.of(given.certificate(), given.key());
+    }
+
+    /** The digests that the file of a given CA may have: as kha writes it, or as an operator copied it from any system. */
+    public static List<String> digests(Authority given) {
+        var lf = LineEndings.toLf(given.certificate());
+        return Stream.of(read(given).certificate(), given.certificate(), lf, lf.replace("\n", "\r\n"))
+                .map(text -> Content.of(text).sha256())
+                .toList();
     }
 
     /** The digests of the CA certificates on all masters that answer, each with the first master that has it. */
@@ -113,10 +125,7 @@ public enum CaFiles {
     private Optional<Authority> givenInUse(Fleet fleet) {
         return given(fleet.cluster())
                 .filter(it -> present(fleet).isEmpty()
-                        || present(fleet)
-                                .containsKey(Content.of(it.certificate()).sha256())
-                        || present(fleet)
-                                .containsKey(Content.of(read(it).certificate()).sha256()));
+                        || digests(it).stream().anyMatch(present(fleet)::containsKey));
     }
 
     /** Makes certificates with the kind of keys that the definition asks for. */
@@ -145,7 +154,7 @@ public enum CaFiles {
             var given = givenInUse(fleet);
             if (given.isPresent()
                     && RotationNote.of(fleet).isEmpty()) { // a rotation decides when the given CA begins to sign
-                return read(given.get());
+                return CertificateAuthority.of(given.get().certificate(), asOnMasters(given.get().key(), fleet));
             }
             var keeper = masterWithKey(fleet);
             if (keeper.isPresent()) {
@@ -163,6 +172,17 @@ public enum CaFiles {
             }
             return next(making, fleet.cluster());
         });
+    }
+
+    /** All masters must have the same bytes of a given key, and the earlier ones may have it with other line endings. */
+    private Secret asOnMasters(Secret given, Fleet fleet) {
+        var same = List.of("", Content.of(given).sha256()); // a file that is only planned has no digest yet
+        return masterWithKey(fleet)
+                .map(fleet::seen)
+                .filter(seen -> !same.contains(seen.file(key()).sha256()))
+                .map(seen -> seen.get(Read.secret(key())).secret())
+                .filter(theirs -> PemText.of(theirs).equals(given))
+                .orElse(given);
     }
 
     /** The given CA, else a new one. */

@@ -14,6 +14,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.transport.Content;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,10 +126,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             var own = restore.contents().keys().get(ca.certificate());
             if (own != null
                     && ca.given(cluster)
-                            .filter(given -> !List.of(
-                                            given.certificate(),
-                                            CaFiles.read(given).certificate())
-                                    .contains(own.revealText()))
+                            .filter(given -> !CaFiles.digests(given).contains(Content.of(own).sha256()))
                             .isPresent()) {
                 reasons.add(
                         "the definition gives another CA than the backup's " + ca.certificate(),

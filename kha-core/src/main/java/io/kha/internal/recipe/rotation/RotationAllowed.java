@@ -33,7 +33,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
-import io.kha.transport.Content;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -279,10 +278,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     "plan the definition, and fix its errors first"));
         }
         return ca.given(fleet.cluster())
-                .filter(given -> Stream.of(
-                                given.certificate(), CaFiles.read(given).certificate())
-                        .anyMatch(text ->
-                                ca.present(fleet).containsKey(Content.of(text).sha256())))
+                .filter(given -> CaFiles.digests(given).stream().anyMatch(ca.present(fleet)::containsKey))
                 .map(given -> Decision.refused(
                         WHERE,
                         "the definition gives the CA that is in " + ca.certificate() + " already",

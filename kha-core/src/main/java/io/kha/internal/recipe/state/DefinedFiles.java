@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
@@ -124,6 +125,18 @@ public final class DefinedFiles {
                 : file.content();
     }
 
+    /** Whether a file that kha did not write may be taken over: it has the definition's content, apart from line endings. */
+    public static boolean mayTakeOver(Seen seen, String path, ConfigFile file) {
+        return seen.get(read(path, file)).sha256().equals(original(seen, path, file).sha256());
+    }
+
+    private static Content original(Seen seen, String path, ConfigFile file) {
+        var text = seen.get(read(path, file)).text();
+        return text != null && Content.of(LineEndings.toLf(text)).equals(file.content())
+                ? Content.of(text)
+                : file.content();
+    }
+
     /** Notes and writes files. The note has a salted digest of each secret, which binds a saved plan to it. */
     public static List<Op> placed(Seen seen, Fleet fleet, Map<String, ConfigFile> files) {
         var due = new TreeMap<>(files);
@@ -134,9 +147,8 @@ public final class DefinedFiles {
                 .map(file -> read(file.getKey(), file.getValue()))
                 .filter(file -> seen.get(file).isFile())
                 .toList();
-        // Only a file with the definition's content is taken over.
-        var ops = new ArrayList<>(OriginalFiles.kept(seen, fleet, found, path -> Objects.requireNonNull(files.get(path))
-                .content()));
+        var ops = new ArrayList<>(OriginalFiles.kept(
+                seen, fleet, found, path -> original(seen, path, Objects.requireNonNull(files.get(path)))));
         var entries = entries(files);
         if (!entries.isEmpty()) {
             boolean unnoted = !noted.containsAll(entries);

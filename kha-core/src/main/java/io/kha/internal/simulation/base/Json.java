@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.kha.internal.util.Resources;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlTrees;
 import java.nio.charset.StandardCharsets;
@@ -80,18 +81,11 @@ public final class Json {
 
     /** The text of a template, with its {@code ${names}} put in. */
     public static String text(String name, Map<String, String> values) {
-        try (var in = Json.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalStateException("no template " + name);
-            }
-            var text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            for (var value : values.entrySet()) {
-                text = text.replace("${" + value.getKey() + "}", value.getValue());
-            }
-            return text;
-        } catch (java.io.IOException e) {
-            throw new IllegalStateException("no template " + name, e);
+        var text = Resources.text(Json.class, name);
+        for (var value : values.entrySet()) {
+            text = text.replace("${" + value.getKey() + "}", value.getValue());
         }
+        return text;
     }
 
     /** The text with sorted keys, so that equal documents give equal bytes. */

@@ -10,7 +10,7 @@ import io.kha.transport.FileState;
 import io.kha.transport.FileState.Kind;
 import io.kha.transport.Read;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,13 +139,23 @@ public final class Files {
         for (int slash = path.indexOf('/', 1); linksFolders && slash > 0; slash = path.indexOf('/', slash + 1)) {
             var node = nodes.get(path.substring(0, slash));
             if (node != null && node.kind() == Kind.LINK) {
-                return Path.of(path.substring(0, slash))
-                                .resolveSibling(node.text())
-                                .normalize()
-                        + path.substring(slash);
+                return target(path.substring(0, slash), node.text()) + path.substring(slash);
             }
         }
         return path;
+    }
+
+    /** Where a link leads. The JDK's paths would follow the rules of this machine, not those of a host. */
+    private static String target(String link, String text) {
+        var names = new ArrayDeque<String>();
+        for (var name : (text.startsWith("/") ? text : link + "/../" + text).split("/", -1)) {
+            if (name.equals("..")) {
+                names.pollLast();
+            } else if (!name.isEmpty() && !name.equals(".")) {
+                names.add(name);
+            }
+        }
+        return "/" + String.join("/", names);
     }
 
     public boolean isFile(String path) {
@@ -167,7 +177,7 @@ public final class Files {
             if (node == null || node.kind() != Kind.LINK) {
                 return text(at);
             }
-            at = Path.of(at).resolveSibling(node.text()).normalize().toString();
+            at = target(at, node.text());
         }
         return "";
     }
@@ -221,7 +231,7 @@ public final class Files {
     }
 
     public void link(String path, String target) {
-        var there = node(Path.of(path).resolveSibling(target).normalize().toString());
+        var there = node(target(path, target));
         linksFolders |= there != null && there.kind() == Kind.DIRECTORY;
         requireSpace(path);
         parents(path);

@@ -4,6 +4,7 @@ import io.kha.Secret;
 import io.kha.internal.pki.ServiceAccountKeys;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.util.LineEndings;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
@@ -85,6 +86,6 @@ public final class Openssl {
         } catch (IOException | OperatorCreationException e) {
             throw new OpFailure(1, key + ": " + e);
         }
-        host.write(arguments.get(0) + ".csr", text.toString());
+        host.write(arguments.get(0) + ".csr", LineEndings.toLf(text.toString()));
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.simulation.host;
 
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafRequest;
+import io.kha.internal.util.LineEndings;
 import io.kha.testing.SimulatedHost;
 import java.util.stream.Stream;
 
@@ -14,8 +15,8 @@ public final class Trust {
 
     /** Whether both hosts have an authority's file in Kubernetes' folder, without a certificate in common. */
     public static boolean differ(SimulatedHost one, SimulatedHost other, String file) {
-        var ones = one.text(PKI + file);
-        var others = other.text(PKI + file);
+        var ones = LineEndings.toLf(one.text(PKI + file));
+        var others = LineEndings.toLf(other.text(PKI + file));
         return !ones.isEmpty()
                 && !others.isEmpty()
                 && !ones.equals(others)

@@ -4,6 +4,7 @@ import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.internal.nodes.DnsImage;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.util.LineEndings;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Yamls;
 import java.io.IOException;
@@ -44,7 +45,7 @@ final class Addons {
 
     private static String text(String name) {
         try (var in = Objects.requireNonNull(Addons.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return LineEndings.toLf(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
