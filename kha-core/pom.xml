@@ -42,6 +42,12 @@
     <dependency><groupId>com.github.seancfoley</groupId><artifactId>ipaddress</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
     <dependency><groupId>org.semver4j</groupId><artifactId>semver4j</artifactId></dependency>
+    <dependency>
+      <groupId>io.github.resilience4j</groupId><artifactId>resilience4j-core</artifactId>
+      <exclusions>
+        <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
   </dependencies>

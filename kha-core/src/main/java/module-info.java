@@ -9,6 +9,7 @@ module io.kha.core {
     requires org.apache.commons.compress;
     requires inet.ipaddr;
     requires io.github.javadiffutils;
+    requires io.github.resilience4j.core;
     requires org.semver4j;
     requires org.bouncycastle.provider;
     requires org.bouncycastle.pkix;

@@ -103,6 +103,7 @@ public final class Kha implements AutoCloseable {
         Function<String, List<String>> resolver;
 
         int parallelism = 16;
+        Duration reconnectTimeout = Duration.ofMinutes(2);
         String author = Environment.user();
         Consumer<RunEvent> listener = event -> {};
         final List<Consumer<? super String>> logs = new ArrayList<>();
@@ -208,6 +209,20 @@ public final class Kha implements AutoCloseable {
                 throw new IllegalArgumentException("parallelism must be at least 1, not " + parallelism);
             }
             this.parallelism = parallelism;
+            return this;
+        }
+
+        /**
+         * Sets how long an apply keeps trying to reach a host or the Kubernetes API, for each outage. The default is two minutes. With
+         * zero, it reconnects without waiting. Other calls, such as {@code plan} and {@code verify}, do not wait for this time.
+         *
+         * @throws IllegalArgumentException if the time is negative
+         */
+        public Builder reconnectTimeout(Duration timeout) {
+            if (Objects.requireNonNull(timeout, "timeout").isNegative()) {
+                throw new IllegalArgumentException("reconnectTimeout must be zero or more, not " + timeout);
+            }
+            this.reconnectTimeout = timeout;
             return this;
         }
     }

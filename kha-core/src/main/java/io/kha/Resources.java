@@ -30,6 +30,7 @@ import io.kha.step.Recipe;
 import io.kha.step.Source;
 import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +52,7 @@ final class Resources implements AutoCloseable {
     final Semaphore turn = new Semaphore(1, true);
     private final Transport transport;
     private final String author;
+    private final Duration reconnectTimeout;
     private final Engine engine;
     private final Restores restores;
     final Consumer<RunEvent> listener;
@@ -72,6 +74,7 @@ final class Resources implements AutoCloseable {
     Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api, Shared shared) {
         this.transport = transport;
         this.author = options.author;
+        this.reconnectTimeout = options.reconnectTimeout;
         var log = new CallLog(shared.logs());
         this.listener = shared.listener().andThen(log::event);
         this.resolver = options.resolver;
@@ -117,6 +120,8 @@ final class Resources implements AutoCloseable {
     Outcome apply(
             Plan plan, Recipe recipe, Set<String> absent, Consumer<? super Event> progress, Cancellation cancellation)
             throws InterruptedException {
+        var events = listener.andThen(event -> progress.accept(event.event()));
+        engine.waitOutOutages(plan, absent, reconnectTimeout, events);
         Job job;
         try {
             job = ClusterJob.of(
@@ -128,8 +133,7 @@ final class Resources implements AutoCloseable {
             throw e;
         }
         Runnable idle = progress instanceof Screen screen ? screen::redraw : () -> {};
-        return engine.apply(
-                plan, job, author, listener.andThen(event -> progress.accept(event.event())), idle, cancellation);
+        return engine.apply(plan, job, author, events, idle, cancellation);
     }
 
     /** Applies a plan with the display of its progress, and keeps a failure for a diagnosis. */

@@ -17,6 +17,7 @@ import io.kha.Timeline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,12 @@ abstract class ChangingCommand extends ClusterCommand {
     @Option(names = "--html", paramLabel = "FILE", description = "Write an HTML timeline of the work on each host.")
     private @Nullable Path page;
 
+    @Option(
+            names = "--reconnect-timeout",
+            paramLabel = "SECONDS",
+            description = "How long to wait for a lost connection while applying. Default: 120.")
+    private int reconnectSeconds = 120;
+
     private final Timeline timeline = Timeline.create();
 
     /** Whether a further stage follows the one that is applied. */
@@ -68,7 +75,16 @@ abstract class ChangingCommand extends ClusterCommand {
     }
 
     @Override
+    final Kha.Builder configure(Kha.Builder options) {
+        return options.reconnectTimeout(Duration.ofSeconds(reconnectSeconds));
+    }
+
+    @Override
     void checkOptions() throws IOException {
+        if (reconnectSeconds < 0) {
+            throw new KhaException(
+                    ErrorCode.INVALID_CALL, "--reconnect-timeout must be 0 or more seconds, not " + reconnectSeconds);
+        }
         Loss.accepting(accepted); // a wrong kind is refused before any host is asked
         if (page != null) {
             requireReplaceable(page, "<!doctypehtml");

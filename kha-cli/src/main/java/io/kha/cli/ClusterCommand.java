@@ -61,6 +61,11 @@ abstract class ClusterCommand extends HostsCommand {
 
     abstract int run(Kha kha, Cluster cluster) throws IOException;
 
+    /** Adds the settings that only this command has. */
+    Kha.Builder configure(Kha.Builder options) {
+        return options;
+    }
+
     /** Refuses what would fail, or do harm, only after the work on the hosts. */
     void checkOptions() throws IOException {}
 
@@ -108,7 +113,7 @@ abstract class ClusterCommand extends HostsCommand {
         }
         var hosts =
                 simulated ? SimulatedFleet.of(cluster) : hosts(login, folder -> SimulatedFleet.keptIn(folder, cluster));
-        try (var kha = Kha.over(hosts, options -> log.addTo(options)
+        try (var kha = Kha.over(hosts, options -> configure(log.addTo(options))
                 .author(author())
                 .listener(this::heard)
                 .listener(this::showDownload)

@@ -14,6 +14,7 @@ import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.Wording;
 import io.kha.testing.Fault;
+import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Digests;
 import io.kha.transport.Op;
@@ -738,6 +739,15 @@ class MainTest {
         assertTrue(kha(0, "schema").json().has("required"));
         assertFalse(kha(0, "schema --partial").json().has("required"));
         kha(1, "simulate --off 10.0.0.11").says("only for simulated hosts");
+    }
+
+    @Test
+    void anApplyWaitsForALostHostAsLongAsItIsTold() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        fleet.failAlways(point -> point.kind() == Point.Kind.LEASE, Fault.lostBefore());
+        kha(1, "apply --yes").says("waiting up to 120 s for a connection");
+        kha(1, "apply --yes --reconnect-timeout 7").says("waiting up to 7 s for a connection");
+        kha(1, "apply --yes --reconnect-timeout -1").says("must be 0 or more seconds");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.kha.transport.Transport;
 import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 
 /** A transport with something between kha and the hosts. */
@@ -47,6 +48,11 @@ public abstract class Between implements Transport {
     @Override
     public Clock clock() {
         return to.clock();
+    }
+
+    @Override
+    public void pause(Duration time) throws InterruptedException {
+        to.pause(time);
     }
 
     private Connection between(Host host, Connection connection) {

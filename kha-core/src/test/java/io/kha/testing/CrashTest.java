@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Whatever is interrupted, wherever: one apply more ends in the same state as if nothing had happened. */
 @Tag("slow")
 class CrashTest {
-    private static final int RECONNECTS = 3; // what a run forgives a host
 
     /** Only every so many trials run; {@code -Dkha.stride=1} takes all. Odd, so that points before and after an operation alternate. */
     private static final int STRIDE = Sample.stride(7);
@@ -384,11 +383,9 @@ class CrashTest {
     }
 
     @Test
-    void aHostThatBreaksTooOftenFailsTheRunAndTheNextOneGoesOn() {
+    void aHostThatKeepsBreakingFailsTheRunAndTheNextOneGoesOn() {
         var lab = new Lab();
-        for (int i = 0; i <= RECONNECTS; i++) {
-            lab.fleet.failAt(p -> p.is(Op.Install.class) && p.host().equals("ip-10-0-0-2"), Failure.lostAfter());
-        }
+        lab.fleet.failAlways(p -> p.is(Op.Install.class) && p.host().equals("ip-10-0-0-2"), Failure.lostBefore());
         var failed = assertInstanceOf(Outcome.Failed.class, lab.apply());
         assertEquals("ip-10-0-0-2", failed.failure().host());
         assertFalse(failed.remaining().isEmpty());

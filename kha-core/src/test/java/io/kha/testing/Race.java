@@ -10,6 +10,7 @@ import io.kha.step.Fleet;
 import io.kha.transport.Connection;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -201,6 +202,11 @@ final class Race {
         @Override
         public Optional<Connection> cluster() {
             return fleet.cluster();
+        }
+
+        @Override
+        public void pause(Duration time) {
+            fleet.pause(time);
         }
     }
 }

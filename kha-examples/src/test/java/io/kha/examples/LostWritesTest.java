@@ -59,7 +59,7 @@ class LostWritesTest extends OnTheLab {
             if (round > 0) {
                 cluster.hosts().forEach(host -> script.wipe(host.name()));
                 kha.close();
-                kha = Kha.over(lab.ssh());
+                kha = Kha.over(lab.ssh(), o -> o.reconnectTimeout(RECONNECT));
             }
             writes = new ConfirmedWrites(lab.ssh());
             build();

@@ -32,6 +32,9 @@ import org.junit.jupiter.api.TestInstance;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OnTheLab {
+    /** Short, because tests switch hosts off to make an apply fail. */
+    static final Duration RECONNECT = Duration.ofSeconds(5);
+
     final Lab lab = Lab.ofThisProcess();
     final LabScript script = new LabScript();
     final Cluster cluster = lab.inLayout();
@@ -42,7 +45,7 @@ abstract class OnTheLab {
 
     @BeforeAll
     void open() throws IOException {
-        kha = Kha.over(lab.ssh(), o -> o.listener(timeline));
+        kha = Kha.over(lab.ssh(), o -> o.listener(timeline).reconnectTimeout(RECONNECT));
         folder = Files.createTempDirectory(
                 "kha-lab", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }

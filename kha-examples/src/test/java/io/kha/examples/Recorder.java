@@ -17,6 +17,7 @@ import io.kha.transport.TransportException;
 import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,6 +52,11 @@ final class Recorder implements Transport {
     @Override
     public Clock clock() {
         return to.clock();
+    }
+
+    @Override
+    public void pause(Duration time) throws InterruptedException {
+        to.pause(time);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
 import java.security.KeyPair;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,11 @@ public final class Effects implements Transport {
     @Override
     public Clock clock() {
         return to.clock();
+    }
+
+    @Override
+    public void pause(Duration time) throws InterruptedException {
+        to.pause(time);
     }
 
     private void requireAlive() {

@@ -82,6 +82,11 @@ class ErrorCodesTest extends WithSeededHosts {
             }
 
             @Override
+            public void pause(Duration time) {
+                fleet.pause(time);
+            }
+
+            @Override
             public boolean needsDownloads() {
                 return false;
             }

@@ -26,6 +26,7 @@ import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.CommandTransport;
 import io.kha.transport.Content;
+import io.kha.transport.Digests;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.Transport;
@@ -45,9 +46,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An apply that is stopped while it waits for a real host, and the one after it. */
+/** An apply that is stopped or loses its network while it waits for a real host, and the one after it. */
 @Timeout(90)
 @Tag("slow")
 class CancelledApplyTest extends WithSshd {
@@ -81,6 +83,22 @@ class CancelledApplyTest extends WithSshd {
         sshd = Sshd.start(folder, "ForceCommand exec unshare --mount " + folder.resolve("bin/login"));
         var ssh = sshd.ssh();
         transport = host -> ssh.connect(sshd.host());
+    }
+
+    private void connectAt(int port, boolean openSsh) throws Exception {
+        var known = sshd.knownHosts("[127.0.0.1]:" + port + " {host_ed25519}");
+        var client = ("ssh -F none -o BatchMode=yes -o IdentityAgent=none -o ServerAliveInterval=1 -o ConnectTimeout=3"
+                        + " -o UserKnownHostsFile=%s -i %s/user -p %s %s")
+                .formatted(known, folder, port, Sshd.ADDRESS);
+        var ssh = Ssh.as(Sshd.ME)
+                .key(folder.resolve("user"))
+                .knownHosts(known)
+                .keepAlive(Duration.ofSeconds(1))
+                .connectTimeout(Duration.ofSeconds(3))
+                .connectAttempts(1);
+        transport = openSsh
+                ? CommandTransport.ofLine(host -> List.of(client.split(" ")))
+                : host -> ssh.connect(sshd.host().port(port));
     }
 
     private void program(String name, String text) throws Exception {
@@ -194,16 +212,7 @@ class CancelledApplyTest extends WithSshd {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_command_runs_to_its_end_before_the_next_run_repeats_it(boolean openSsh) throws Exception {
-        if (openSsh) {
-            var client =
-                    "ssh -F none -o BatchMode=yes -o IdentityAgent=none -o UserKnownHostsFile=%s -i %s/user -p %s %s"
-                            .formatted(
-                                    sshd.knownHosts("[127.0.0.1]:PORT {host_ed25519}"),
-                                    folder,
-                                    sshd.port,
-                                    Sshd.ADDRESS);
-            transport = CommandTransport.ofLine(host -> List.of(client.split(" ")));
-        }
+        connectAt(sshd.port, openSsh);
         var op = sh(null, WORK);
         begun(op).cancel();
         assertTrue(events.toString().contains("may still be running"), events::toString);
@@ -211,6 +220,64 @@ class CancelledApplyTest extends WithSshd {
         var third = new Run(op);
         Thread.sleep(500);
         finish(third, "began", "ended", "began", "ended");
+    }
+
+    private void awaitEvent(Run run, String words) throws Exception {
+        while (!events.toString().contains(words)) {
+            assertFalse(run.result.isDone(), events::toString);
+            Thread.sleep(20);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, RESETTING", "true, RESETTING", "false, SILENT", "true, SILENT"})
+    void a_detached_command_is_joined_after_an_outage(boolean openSsh, Relay.State outage) throws Exception {
+        try (var relay = new Relay(sshd.port)) {
+            connectAt(relay.port(), openSsh);
+            var run = begun(sh("drain", WORK));
+            relay.set(outage);
+            awaitEvent(run, "waiting up to 120 s for a connection");
+            Thread.sleep(2000);
+            events.clear();
+            relay.set(Relay.State.UP);
+            awaitEvent(run, "reconnected");
+            awaitEvent(run, "echo began");
+            Thread.sleep(1000);
+            finish(run, "began", "ended");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_upload_is_repeated_after_an_outage(boolean openSsh) throws Exception {
+        var source = Files.write(folder.resolve("source"), new byte[8 << 20]);
+        var target = folder.resolve("target");
+        var content = new Content.Local(source, Files.size(source), Digests.sha256(Files.readAllBytes(source)));
+        try (var relay = new Relay(sshd.port)) {
+            connectAt(relay.port(), openSsh);
+            relay.silenceAfter(1 << 20);
+            var run = new Run(new Op.WriteFile(target.toString(), "0644", "root:root", content));
+            awaitEvent(run, "waiting up to");
+            if (openSsh) { // hosts end only those connections that are known to be kha's alone
+                relay.set(Relay.State.RESETTING);
+            }
+            relay.set(Relay.State.UP);
+            assertInstanceOf(Outcome.Applied.class, run.result.get(), events::toString);
+            assertEquals(-1, Files.mismatch(source, target));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_wait_for_the_network_can_be_cancelled(boolean openSsh) throws Exception {
+        try (var relay = new Relay(sshd.port)) {
+            connectAt(relay.port(), openSsh);
+            var run = begun(waiting());
+            relay.set(Relay.State.RESETTING);
+            awaitEvent(run, "waiting up to");
+            run.cancel();
+            Files.writeString(folder.resolve("go"), "");
+        }
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.kha.transport.TransportException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,12 @@ record ApiAccess(Cluster cluster, ClusterApi provider, List<Secret> kubeconfigs)
      * A connection to the API of a cluster, with the digest of its kubeconfig and the hosts that it leads through. Digest and hosts are
      * empty if the transport simulates the API.
      */
-    record Opened(Connection connection, Cluster cluster, String digest, Set<Host> hosts) {
+    record Opened(Connection connection, Cluster cluster, String digest, Map<Host, Connection> hosts) {
+        /** Whether all connections that carry its tunnels have been closed. */
+        boolean isCutOff(Map<Host, Connection> open) {
+            return !hosts.isEmpty() && hosts.entrySet().stream().noneMatch(open.entrySet()::contains);
+        }
+
 
         /** Whether this is the connection that {@code access} would open. */
         boolean openedBy(ApiAccess access) {
@@ -50,13 +54,13 @@ record ApiAccess(Cluster cluster, ClusterApi provider, List<Secret> kubeconfigs)
     Opened open(Transport transport, Map<Host, Connection> hosts) throws TransportException, InterruptedException {
         var own = transport.cluster(cluster);
         if (own.isPresent()) {
-            return new Opened(own.get(), cluster, "", Set.of());
+            return new Opened(own.get(), cluster, "", Map.of());
         }
         @Nullable TransportException trouble = null;
         for (var config : kubeconfigs) {
             try {
                 var connection = provider.connect(cluster, config, List.copyOf(hosts.values()));
-                return new Opened(connection, cluster, digest(config), hosts.keySet());
+                return new Opened(connection, cluster, digest(config), hosts);
             } catch (TransportException e) {
                 if (e.kind() == TransportException.Kind.TIMEOUT) {
                     throw e;

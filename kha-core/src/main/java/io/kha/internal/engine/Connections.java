@@ -121,7 +121,8 @@ public final class Connections implements AutoCloseable {
         var before = api;
         if (before == null
                 || !before.openedBy(access)
-                || writes && !leases.keySet().containsAll(before.hosts())) {
+                || before.isCutOff(connections)
+                || writes && !leases.keySet().containsAll(before.hosts().keySet())) {
             drop(Fleet.API);
         }
         var connection = connections.get(Fleet.API);
@@ -313,13 +314,10 @@ public final class Connections implements AutoCloseable {
         return connections.containsKey(host);
     }
 
-    /** Names a host whose lock this run has lost; empty if there is none. Thread-safe. */
-    String brokenLock() {
-        return leases.entrySet().stream()
-                .filter(held -> !held.getValue().alive())
-                .map(held -> held.getKey().name() + " no longer answers")
-                .findFirst()
-                .orElse("");
+    /** A host whose lock has just broken, or the API if it has lost its tunnels. Thread-safe. */
+    Optional<Host> broken() {
+        var cutOff = Optional.ofNullable(api).filter(it -> it.isCutOff(connections));
+        return Leases.firstBroken(leases).or(() -> cutOff.map(it -> Fleet.API));
     }
 
     /** Returns the work of locking a host again after its lock was lost. Fails if another run has held the lock since. */

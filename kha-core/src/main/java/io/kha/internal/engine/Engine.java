@@ -27,6 +27,8 @@ import io.kha.step.Seen;
 import io.kha.step.Source;
 import io.kha.step.StatusPart;
 import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +36,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Plans, applies and verifies, one call at a time. */
 public final class Engine implements AutoCloseable {
+    /** Small jobs have no listener to tell what they wait for. */
+    private static final Duration SHORT_OUTAGE = Duration.ofSeconds(5);
+
     private final Connections connections;
     private final Source source;
 
@@ -49,6 +55,7 @@ public final class Engine implements AutoCloseable {
     private String id;
     private Owners owners = new Owners() {};
     private Foreign whenReading = Foreign.LEFT_TO_STEPS;
+    private @Nullable Outages outages;
 
     /** Creates an engine. Its events have this id until a call begins. */
     public Engine(Connections connections, Source source, @Nullable ClusterApi api, String id) {
@@ -66,7 +73,28 @@ public final class Engine implements AutoCloseable {
     public void beginCall(String id, Owners owners, boolean seesAll) {
         this.id = id;
         this.owners = owners;
+        this.outages = null;
         this.whenReading = seesAll ? Foreign.LEFT_TO_STEPS : Foreign.LEFT_OUT;
+    }
+
+    /**
+     * Makes the rest of this call, which applies a plan, wait for hosts that are unreachable.
+     *
+     * @param absent hosts that the apply can do without, in addition to the plan's
+     */
+    public void waitOutOutages(Plan plan, Set<String> absent, Duration limit, Consumer<RunEvent> listener) {
+        var optional = new HashSet<>(absent);
+        optional.addAll(plan.absent());
+        plan.steps().forEach(step -> optional.remove(step.host()));
+        outages = outages(plan.cluster(), limit, listener, host -> !optional.contains(host.name()));
+    }
+
+    private Outages outages(Cluster cluster, Duration limit, Consumer<RunEvent> listener, Predicate<Host> needed) {
+        return new Outages(cluster, connections, limit, source::now, event -> tell(cluster, listener, event), needed, host -> owners.foreign().containsKey(host));
+    }
+
+    private Outages outages(Cluster cluster) {
+        return outages != null ? outages : outages(cluster, Duration.ZERO, event -> {}, host -> false);
     }
 
     /** For a call that cannot do without a host: throws if it has reached one of another cluster. */
@@ -185,7 +213,13 @@ public final class Engine implements AutoCloseable {
             var errors = plan.errors().stream().map(Object::toString).collect(Collectors.joining("; "));
             throw new KhaException(Diagnostics.errors(plan.diagnostics()), otherwise + ": " + errors, null);
         }
-        apply(plan, job, "", event -> {}, () -> {}, Cancellation.create()).orThrow();
+        var before = outages;
+        outages = outages(cluster, SHORT_OUTAGE, event -> {}, host -> false);
+        try {
+            apply(plan, job, "", event -> {}, () -> {}, Cancellation.create()).orThrow();
+        } finally {
+            outages = before;
+        }
     }
 
     /** Gives a listener an event that belongs to the running call. */
@@ -285,12 +319,12 @@ public final class Engine implements AutoCloseable {
         var treatment = job.judgesOwners() ? Foreign.LEFT_TO_STEPS : Foreign.REFUSED;
         var check = new OwnerCheck(owners, treatment, view(cluster, facts, Inventory.EMPTY), facts);
         return new Survey(
-                cluster, connections, facts, job.inventory(), job.identityReads(), job.historyReads(), check, api);
+                cluster, connections, facts, job.inventory(), job.identityReads(), job.historyReads(), check, outages(cluster), api);
     }
 
     private Survey survey(Cluster cluster, Facts facts, Inventory inventory) {
         var check = new OwnerCheck(owners, whenReading, view(cluster, facts, Inventory.EMPTY), facts);
-        return new Survey(cluster, connections, facts, inventory, List.of(), List.of(), check, api);
+        return new Survey(cluster, connections, facts, inventory, List.of(), List.of(), check, outages(cluster), api);
     }
 
     private Fleet view(Cluster cluster, Facts facts, Inventory inventory) {

@@ -77,6 +77,9 @@ final class EventReporter implements Consumer<Event> {
         if (event instanceof Event.Began it) {
             return new Event.Began(it.host(), it.step(), redactor.masked(it.operation()));
         }
+        if (event instanceof Event.Reconnected it) {
+            return new Event.Reconnected(it.host(), it.step(), redactor.masked(it.why()));
+        }
         if (event instanceof Event.Warned it) {
             return new Event.Warned(it.host(), it.step(), redactor.clean(it.what()));
         }

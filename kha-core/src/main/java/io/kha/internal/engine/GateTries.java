@@ -78,6 +78,7 @@ record GateTries(
         private final Host subject;
         private final Optional<JobTries> job;
         private final Instant began = clock.get();
+        private Duration offline = Duration.ZERO;
         private Duration slept = Duration.ZERO;
         private OpResult last = new OpResult(PENDING, "", "");
 
@@ -95,7 +96,8 @@ record GateTries(
 
         /** A clock that stands or goes back must not make a gate endless. */
         private Duration left() {
-            return wait.deadline().minus(Collections.max(List.of(slept, Duration.between(began, clock.get()))));
+            var online = Duration.between(began, clock.get()).minus(offline);
+            return wait.deadline().minus(Collections.max(List.of(slept, online)));
         }
 
         private boolean isOver() {
@@ -115,7 +117,10 @@ record GateTries(
                         case CODE -> this::code;
                         case PAUSE -> () -> isOver() ? PASSED : last;
                     };
-            connections.tasks().submit(place, work, (result, trouble) -> {
+            var outages = survey.outages();
+            var lostBefore = outages.lostTime(place);
+            Tasks.Done<OpResult> done = (result, trouble) -> {
+                offline = offline.plus(outages.lostTime(place).minus(lostBefore));
                 if (trouble != null) {
                     unlessHeld(place, trouble);
                     Leases.toRetake(place, cluster, connections).forEachRemaining(host -> connections
@@ -128,12 +133,17 @@ record GateTries(
                 } else if (result != null) {
                     tried(result);
                 }
-            });
+            };
+            if (job.isPresent() || call.gate().kind() == Gate.Kind.COMMAND) {
+                outages.submit(place, work, done);
+            } else {
+                connections.tasks().submit(place, work, done);
+            }
         }
 
         private void unlessHeld(Host host, @Nullable TransportException trouble) {
             if (trouble != null && Leases.isHeld(trouble)) {
-                failure.of(Leases.held(host, trouble, cluster));
+                failure.of(Leases.takenOver(host, trouble, cluster));
             }
         }
 
@@ -212,7 +222,7 @@ record GateTries(
             listener.accept(new Event.Ended(
                     node.host().name(), node.step().id(), wait.describe(), exit, Duration.between(began, clock.get())));
             job.ifPresentOrElse(
-                    it -> connections.tasks().submit(Fleet.API, it.deletion(), (done, trouble) -> then.run()), then);
+                    it -> survey.outages().submit(Fleet.API, it.deletion(), (done, trouble) -> then.run()), then);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.Plan;
@@ -12,6 +13,7 @@ import io.kha.transport.Lease;
 import io.kha.transport.TransportException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,7 +31,7 @@ final class Leases {
     private static final int ALONE = 3;
 
     /** A host waits 100 s each time, and the longest commands that hold its lock may take 65 minutes. */
-    private static final int BUSY_TRIES = 40;
+    static final int BUSY_TRIES = 40;
 
     private Leases() {}
 
@@ -45,7 +47,7 @@ final class Leases {
      * @return the reason if another run holds a lock, or if the plan does not belong to the recipe; then no host is locked
      */
     static Optional<Refusal> take(
-            Plan plan, Graph graph, List<Host> more, Connections connections, Facts facts, Consumer<Event> listener)
+            Plan plan, Graph graph, List<Host> more, Connections connections, Outages outages, Facts facts, Consumer<Event> listener)
             throws InterruptedException {
         var missing = MissingSteps.refusal(plan, step -> graph.has(step.id()));
         if (missing.isPresent()) {
@@ -59,7 +61,7 @@ final class Leases {
         var groups = groups(plan, graph);
         groups.forEach(group -> hosts.addAll(group.hosts()));
         hosts.removeIf(host -> facts.leftOut(host) != null);
-        return take(hosts, plan.cluster(), connections, facts, listener).or(() -> groups.stream()
+        return take(hosts, plan.cluster(), connections, outages, facts, listener).or(() -> groups.stream()
                 .filter(Group::most)
                 .flatMap(group -> withoutMajority(group, connections, facts).stream())
                 .findFirst());
@@ -67,10 +69,10 @@ final class Leases {
 
     /** Locks those of some hosts that answer. */
     static Optional<Refusal> take(
-            Collection<Host> hosts, Cluster cluster, Connections connections, Facts facts, Consumer<Event> listener)
+            Collection<Host> hosts, Cluster cluster, Connections connections, Outages outages, Facts facts, Consumer<Event> listener)
             throws InterruptedException {
         var failures = new ArrayList<Refusal>();
-        var locking = new Locking(cluster, connections, facts, listener, failures);
+        var locking = new Locking(cluster, connections, outages, facts, listener, failures);
         var left = inOrder(hosts, cluster).iterator();
         for (int tries = 0; left.hasNext() && failures.isEmpty(); tries++) {
             locking.take(left.next(), 1);
@@ -90,10 +92,10 @@ final class Leases {
     }
 
     private record Locking(
-            Cluster cluster, Connections connections, Facts facts, Consumer<Event> listener, List<Refusal> failures) {
+            Cluster cluster, Connections connections, Outages outages, Facts facts, Consumer<Event> listener, List<Refusal> failures) {
         /** Waits for the command that a cancelled or killed run has left. */
         void take(Host host, int tries) {
-            connections.tasks().submit(host, connections.epoch(host), (epoch, trouble) -> {
+            outages.submit(host, connections.epoch(host), (epoch, trouble) -> {
                 if (trouble == null) {
                     return;
                 }
@@ -155,6 +157,13 @@ final class Leases {
                 : List.of(host).iterator();
     }
 
+    static Optional<Host> firstBroken(Map<Host, Lease> leases) {
+        return leases.entrySet().stream()
+                .filter(held -> !held.getValue().alive())
+                .map(Map.Entry::getKey)
+                .min(Comparator.comparing(Host::name));
+    }
+
     /** Whether another run, or an operation that it left, blocks the host. */
     static boolean isHeld(TransportException trouble) {
         return trouble.kind() == TransportException.Kind.HELD || trouble.kind() == TransportException.Kind.BUSY;
@@ -172,6 +181,12 @@ final class Leases {
                         ? "wait until the operation has finished (an installation may take 15 minutes), then plan again"
                         : "wait until the other run has finished (the lock of a dead run expires within a minute), or stop that run with "
                                 + Remedy.TAKE_OVER.in(cluster));
+    }
+
+    /** The same for a run that had the lock. A retry would work against whoever has stopped it. */
+    static Refusal takenOver(Host host, TransportException trouble, Cluster cluster) {
+        var held = held(host, trouble, cluster);
+        return held.code().equals(ErrorCode.LOCKED) ? Refusal.of(ErrorCode.TAKEN_OVER, held.failure()) : held;
     }
 
     private static Optional<Refusal> withoutMajority(Group group, Connections connections, Facts facts) {

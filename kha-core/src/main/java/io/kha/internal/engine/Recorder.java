@@ -88,7 +88,7 @@ final class Recorder {
     /** Applies a plan without steps, for which only the masters are needed. */
     Outcome alone(Facts facts) throws InterruptedException {
         int before = connections.executions();
-        var refusal = Leases.take(keepers(), plan.cluster(), connections, facts, listener);
+        var refusal = Leases.take(keepers(), plan.cluster(), connections, survey.outages(), facts, listener);
         if (refusal.isEmpty()) {
             var reads = new LinkedHashMap<Host, List<Read<?>>>();
             plan.cluster().masters().forEach(master -> reads.put(master, job.historyReads()));
@@ -107,7 +107,7 @@ final class Recorder {
         told.add(master);
         var epoch = connections.epoch(master);
         Consumer<String> failed = again ? why -> writeAgain(master, op) : why -> warn(master.name(), why);
-        submit(master, () -> execute(master, op, epoch.run()), failed);
+        connections.tasks().submit(master, () -> execute(master, op, epoch.run()), onFailure(failed));
     }
 
     /** Locks the host anew, which may have rebooted. If only the answer was lost, nothing is written twice. */
@@ -121,7 +121,7 @@ final class Recorder {
                     && there.sha256().equals(op.content().sha256());
             return arrived ? new OpResult(0, "", "") : execute(master, op, epoch);
         };
-        submit(master, work, why -> warn(master.name(), why));
+        survey.outages().submit(master, work, onFailure(why -> warn(master.name(), why)));
     }
 
     private OpResult execute(Host master, Op op, long epoch) throws InterruptedException {
@@ -129,14 +129,14 @@ final class Recorder {
         return reply.results().stream().findFirst().orElse(new OpResult(-1, "", "the operation did not start"));
     }
 
-    private void submit(Host master, Tasks.Work<OpResult> work, Consumer<String> failed) {
-        connections.tasks().submit(master, work, (result, trouble) -> {
+    private static Tasks.Done<OpResult> onFailure(Consumer<String> failed) {
+        return (result, trouble) -> {
             if (trouble != null) {
                 failed.accept(String.valueOf(trouble.getMessage()));
             } else if (result != null && !result.ok()) {
                 failed.accept(result.err().strip());
             }
-        });
+        };
     }
 
     private void warn(String host, String why) {

@@ -77,6 +77,7 @@ final class Runner {
         this.cancellation = cancellation;
         this.bounds = new PlanBounds(plan);
         this.failure = new FirstFailure(listener, facts, plan.cluster().wording());
+        survey.outages().reportTo(listener, failure);
         this.counter = new StepCounter(plan, bounds, listener);
         this.schedule = new Schedule(graph);
         this.gates = new Gates(graph, schedule);
@@ -96,7 +97,7 @@ final class Runner {
     }
 
     private void steps(Recorder recorder) throws InterruptedException {
-        Leases.take(plan, graph, recorder.keepers(), connections, facts, listener)
+        Leases.take(plan, graph, recorder.keepers(), connections, survey.outages(), facts, listener)
                 .ifPresent(failure::of);
         if (failure.none()) {
             survey.read(graph);
@@ -230,30 +231,22 @@ final class Runner {
                 .postponing(step -> PlanOrigin.of(plan).agenda().postponed().contains(step));
     }
 
-    /** Locks a host that was not locked yet, and reads it again: another run may have changed it since. */
-    private void lock(Host host, StepBatch batch) {
-        busy.add(host);
-        connections.tasks().submit(host, epoch(host), (lease, refused) -> {
-            if (refused == null) {
-                recovery.lookAgain(host, batch);
-            } else {
-                recovery.unanswered(host, batch, refused);
-            }
-        });
-    }
-
     private void execute(Host host, StepBatch batch) {
-        if (!host.equals(Fleet.API) && !connections.leased(host)) {
-            lock(host, batch);
+        busy.add(host);
+        if (!host.equals(Fleet.API) && (!connections.leased(host) || connections.lockLost(host))) {
+            recovery.lock(host, batch);
             return;
         }
-        busy.add(host);
         if (batch.ops.stream().anyMatch(Op::changes)) {
             changed.add(host.name());
         }
         batch.nodes.forEach(n -> batch.reads.addAll(survey.reads(n)));
         batch.report(awaited, listener);
-        var watch = batch.watch(host, connections, facts::now, this::needless, listener);
+        batch.afterReadBack = () -> { // the batch may have run to its end, so gates must not go by older reads
+            outdateApi(host, batch);
+            gates.changed(batch.owners);
+        };
+        var watch = batch.watch(host, connections, facts::now, () -> needless(batch), listener);
         var epoch = epoch(host);
         var asked = facts.now();
         var outdated = facts.outdated(host);
@@ -261,6 +254,7 @@ final class Runner {
                 .over(host, batch, epoch, watch, w -> survey.execution(host, () -> batch.toBatch(epoch.run()), w));
         connections.tasks().submit(host, work, (reply, trouble) -> {
             if (reply != null) {
+                survey.outages().answered(host);
                 if (outdated.getAsBoolean()) {
                     batch.reads.clear(); // the second check asks again
                 }
@@ -272,15 +266,19 @@ final class Runner {
     }
 
     /** A reason to stop waiting; empty to keep waiting. Called from any thread. */
-    private String needless() {
-        return !failure.none()
-                ? "the run has failed"
-                : cancellation.isCancelled() ? "the run was cancelled" : connections.brokenLock();
+    private String needless(StepBatch batch) {
+        if (!failure.none() || cancellation.isCancelled()) {
+            return failure.none() ? "the run was cancelled" : "the run has failed";
+        }
+        var broken = connections.broken();
+        broken.ifPresent(host -> batch.stoppedBy = broken);
+        return broken.map(host -> host.name() + " no longer answers").orElse("");
     }
 
     private boolean apiMayStart() {
         return apiWasDown
-                && needless().isEmpty()
+                && failure.none()
+                && !cancellation.isCancelled()
                 && plan.cluster().masters().stream().anyMatch(master -> changed.contains(master.name()));
     }
 
@@ -288,10 +286,14 @@ final class Runner {
         return host.equals(Fleet.API) ? () -> 1L : connections.epoch(host);
     }
 
-    private void executed(Host host, StepBatch batch, Instant asked, Reply reply) {
+    private void outdateApi(Host host, StepBatch batch) {
         if (batch.changesApi() || batch.createsKubeconfig() && survey.isOnlyMasterWithKubeconfig(host)) {
             facts.forget(Fleet.API); // read before the change, or while the first control plane was being made
         }
+    }
+
+    private void executed(Host host, StepBatch batch, Instant asked, Reply reply) {
+        outdateApi(host, batch);
         facts.answered(host, asked, List.copyOf(batch.reads), reply.answers());
         for (int i = 0; i < batch.ops.size(); i++) {
             var result = i < reply.results().size()
@@ -302,8 +304,7 @@ final class Runner {
                 break;
             }
             if (!result.ok()) {
-                idle(host);
-                failure.operation(batch.owners.get(i), batch.ops.get(i), result, batch.cause);
+                recovery.failed(host, batch, i, result);
                 return;
             }
         }

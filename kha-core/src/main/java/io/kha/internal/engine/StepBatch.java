@@ -37,6 +37,12 @@ final class StepBatch {
     /** What the logs say of the operation that has failed. */
     volatile Cause cause = Cause.NONE;
 
+    /** The host whose broken connection has stopped a wait on the API. */
+    volatile Optional<Host> stoppedBy = Optional.empty();
+
+    /** Runs when the host has been read again, because the batch has no usable answer. */
+    Runnable afterReadBack = () -> {};
+
     int current() {
         return current;
     }

@@ -41,6 +41,7 @@ final class Survey {
     private final List<Read<?>> identity;
     private final List<Read<?>> history;
     private final OwnerCheck owners;
+    private final Outages outages;
     private final Set<Graph.Node> refreshed = new HashSet<>();
 
     @Nullable
@@ -55,7 +56,9 @@ final class Survey {
             List<Read<?>> identity,
             List<Read<?>> history,
             OwnerCheck owners,
+            Outages outages,
             @Nullable ClusterApi api) {
+        this.outages = outages;
         this.owners = owners;
         this.cluster = cluster;
         this.connections = connections;
@@ -64,6 +67,10 @@ final class Survey {
         this.identity = identity;
         this.history = history;
         this.api = api;
+    }
+
+    Outages outages() {
+        return outages;
     }
 
     /**
@@ -167,13 +174,13 @@ final class Survey {
         }
         var asked = facts.now();
         var outdated = facts.outdated(host);
-        connections.tasks().submit(host, execution(host, () -> batch, Watch.NONE), (reply, trouble) -> {
+        outages.submit(host, execution(host, () -> batch, Watch.NONE), (reply, trouble) -> {
             if (reply != null && outdated.getAsBoolean()) {
                 submit(host, reads, then, again);
                 return;
             } else if (reply != null) {
                 facts.answered(host, asked, batch.reads(), reply.answers());
-            } else if (again) {
+            } else if (again && !outages.gaveUp(host)) {
                 submit(host, reads, then, false);
                 return;
             } else if (trouble != null) {

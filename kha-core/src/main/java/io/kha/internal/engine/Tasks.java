@@ -55,6 +55,7 @@ final class Tasks {
     private BooleanSupplier cancelled = () -> false;
     private @Nullable Long graceEnd;
     private boolean aborted;
+    private boolean abandoned;
     private int run;
 
     Tasks(Executor executor, int parallelism) {
@@ -127,7 +128,7 @@ final class Tasks {
 
     /** Whether anything is under way. */
     boolean busy() {
-        return !inUse.isEmpty() || !waiting.isEmpty();
+        return abandoned || !inUse.isEmpty() || !waiting.isEmpty();
     }
 
     /** Whether anything is under way on a host. */
@@ -219,6 +220,15 @@ final class Tasks {
         return cancelled.getAsBoolean();
     }
 
+    /** Continues some work. In a cancelled run it stays unfinished instead, so that waiting ends in a {@link CancelledException}. */
+    void unlessCancelled(Runnable rest) {
+        if (isCancelled()) {
+            abandoned = true;
+        } else {
+            rest.run();
+        }
+    }
+
     /**
      * Returns a way to run something on the deciding thread, from any thread. It runs as soon as that thread waits, and only during the
      * current run.
@@ -247,6 +257,7 @@ final class Tasks {
     /** The same; {@code idle} runs on the deciding thread, in every second without a completion. */
     void begin(Runnable idle) {
         this.idle = idle;
+        abandoned = false;
         waiting.clear();
         run++;
     }

@@ -6,17 +6,20 @@ import static org.junit.jupiter.api.Assertions.*;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Programs;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
+import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Connection;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -104,7 +107,7 @@ class ApiAccessTest {
                     });
         };
         var recipe = Recipe.of(List.of(Placement.onApi(GivenApi.object("/a"))));
-        try (var kha = Kha.over(hosts, o -> o.executor(Runnable::run).api(api).recipe(recipe))) {
+        try (var kha = Kha.over(hosts, o -> o.executor(Runnable::run).api(api).recipe(recipe).reconnectTimeout(Duration.ZERO))) {
             kha.apply(kha.plan(bench.cluster)).orThrow();
         }
         assertEquals(3, api.mastersWithKubeconfig.get(0), "what is only read may go through any master that answers");
@@ -130,6 +133,38 @@ class ApiAccessTest {
             assertEquals(List.of("prod damaged", "prod good"), api.dials);
             assertEquals("damaged", kha.access(bench.cluster).kubeconfig().revealText(), "an empty one is none");
         }
+    }
+
+    @Test
+    void theFirstRequestOutlastsAnOutageAndGetsNewTunnels() {
+        admin(bench.fleet, "same");
+        var back = bench.fleet.clock().instant().plusSeconds(100);
+        try (var kha = kha(Placement.onApi(GivenApi.object("/a")))) {
+            var plan = kha.plan(bench.cluster);
+            api.answering = () -> {
+                if (bench.fleet.clock().instant().isBefore(back)) {
+                    bench.fleet.failAlways(point -> bench.fleet.clock().instant().isBefore(back), Fault.lostBefore());
+                    throw new TransportException(Kind.UNREACHABLE, "kubernetes-api", "the tunnel broke");
+                }
+            };
+            kha.apply(plan).orThrow();
+        }
+        assertEquals(Map.of("prod", Map.of("/a", "prod")), api.objects);
+        assertEquals(3, api.mastersWithKubeconfig.get(api.mastersWithKubeconfig.size() - 1));
+    }
+
+    @Test
+    void anApiThatIsDownFromTheStartIsNoOutage() {
+        admin(bench.fleet, "same");
+        var start = bench.fleet.clock().instant();
+        try (var kha = kha(Placement.onApi(GivenApi.object("/a")))) {
+            var plan = kha.plan(bench.cluster);
+            api.answering = () -> {
+                throw new TransportException(Kind.UNREACHABLE, "kubernetes-api", "connection refused");
+            };
+            assertEquals(ErrorCode.API_UNAVAILABLE, kha.apply(plan).diagnostics().get(0).code());
+        }
+        assertEquals(start, bench.fleet.clock().instant());
     }
 
     @Test

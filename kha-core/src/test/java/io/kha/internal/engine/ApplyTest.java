@@ -11,6 +11,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Secret;
 import io.kha.step.Decision;
+import io.kha.step.Recipe;
 import io.kha.step.Step;
 import io.kha.testing.Failure;
 import io.kha.testing.Point;
@@ -321,7 +322,8 @@ class ApplyTest {
         for (int i = 0; i < 2; i++) { // on the connection that was there, and on a new one
             bench.fleet.failAt(p -> p.kind() == Point.Kind.LEASE && p.host().equals("m2"), Failure.lostBefore());
         }
-        try (var kha = bench.kha(on("m1", first), on("m2", second).after("first"))) {
+        var recipe = Recipe.of(List.of(on("m1", first), on("m2", second).after("first")));
+        try (var kha = Kha.over(bench.fleet, o -> o.executor(Runnable::run).recipe(recipe).reconnectTimeout(Duration.ZERO))) {
             kha.apply(kha.plan(bench.cluster), event -> {
                         if (event instanceof Event.Proven proven
                                 && proven.host().equals("m1")) {

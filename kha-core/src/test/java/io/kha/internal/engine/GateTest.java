@@ -15,6 +15,7 @@ import io.kha.step.Decision;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
+import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -115,6 +116,13 @@ class GateTest {
                 apply(rolling("m1", "m2", "m3"), Placement.onApi(ON_API))
                         .orThrow()
                         .changes());
+        assertEquals(List.of("m1", "waited", "m2", "waited", "m3", "waited"), happened);
+    }
+
+    @Test
+    void itIsReadAgainAfterAChangeWhoseAnswerWasLost() {
+        bench.fleet.failAlways(point -> point.is(Op.WriteFile.class), Fault.lostAfter());
+        apply(rolling("m1", "m2", "m3"), Placement.onApi(ON_API)).orThrow();
         assertEquals(List.of("m1", "waited", "m2", "waited", "m3", "waited"), happened);
     }
 

@@ -110,13 +110,21 @@ final class GivenApi implements ClusterApi {
 
     /** Hosts whose API is not the transport's, by their addresses in any of these fleets. */
     static Transport hosts(SimulatedFleet... fleets) {
-        return host -> {
-            for (var fleet : fleets) {
-                if (fleet.hosts().stream().anyMatch(h -> h.address().equals(host.address()))) {
-                    return fleet.connect(host);
+        return new Transport() {
+            @Override
+            public Connection connect(Host host) throws InterruptedException {
+                for (var fleet : fleets) {
+                    if (fleet.hosts().stream().anyMatch(h -> h.address().equals(host.address()))) {
+                        return fleet.connect(host);
+                    }
                 }
+                throw new IllegalArgumentException("no such host: " + host.address());
             }
-            throw new IllegalArgumentException("no such host: " + host.address());
+
+            @Override
+            public void pause(Duration time) {
+                List.of(fleets).forEach(fleet -> fleet.pause(time));
+            }
         };
     }
 

@@ -160,7 +160,7 @@ public final class SimulatedApi extends BatchingConnection {
             return new ArrayList<>(
                     ClusterApi.lacking(op, list, this::body).orElseGet(() -> ApiVerbs.lacking(Json.read(list), op)));
         } catch (TransportException e) {
-            return List.of(String.valueOf(e.getMessage()));
+            return new ArrayList<>(List.of(String.valueOf(e.getMessage())));
         }
     }
 
