@@ -122,6 +122,8 @@ class ArchitectureTest {
                 .doNotHaveFullyQualifiedName("io.kha.internal.progress.Screen") // TERM, for who asks for a terminal
                 .and()
                 .doNotHaveFullyQualifiedName("io.kha.internal.definition.Environment") // what a definition names
+                .and()
+                .doNotHaveFullyQualifiedName("io.kha.internal.util.Home") // for a path that begins with ~
                 .should()
                 .callMethodWhere(DescribedPredicate.describe(
                         "it looks around",

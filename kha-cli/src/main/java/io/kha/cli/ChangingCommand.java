@@ -150,7 +150,7 @@ abstract class ChangingCommand extends ClusterCommand {
         people().print(shown(plan, diff));
         approval.require(terminal(), plan, accepted);
         return Interruption.cancels(terminal().err(), cancellation(), cancellation -> {
-            var progress = json() || log.verbose || !System.out.equals(people())
+            var progress = json() || log.verbose || sshMayAsk() || !System.out.equals(people())
                     ? Progress.to(people())
                     : Progress.console(terminal().window().columns());
             applying = true;

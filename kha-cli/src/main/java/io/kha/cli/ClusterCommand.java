@@ -36,6 +36,7 @@ abstract class ClusterCommand extends HostsCommand {
             "--user",
             "--key",
             "--ssh-config",
+            "--system-ssh",
             "--inventory",
             "--known-hosts",
             "--pin",
@@ -130,6 +131,11 @@ abstract class ClusterCommand extends HostsCommand {
             }
             return exit;
         }
+    }
+
+    /** Whether ssh may ask on the terminal when it reconnects. Progress that is redrawn would erase the prompt. */
+    final boolean sshMayAsk() {
+        return !isSimulated() && login.usesSystemSsh(terminal().environment());
     }
 
     private String author() {

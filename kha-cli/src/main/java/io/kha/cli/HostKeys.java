@@ -27,13 +27,17 @@ final class HostKeys extends Subcommand {
             document(Map.of("simulated", true, "unknown", Map.of()));
             return Main.DONE;
         }
-        var unknown = login.ssh(terminal().environment()).unknownHostKeys(definition());
+        Map<String, String> unknown;
+        try (var ssh = login.ssh(terminal().environment())) {
+            unknown = ssh.unknownHostKeys(definition());
+        }
+        var pin = login.usesSystemSsh(terminal().environment()) ? "" : "give --pin ADDRESS=SHA256:.. to kha, or ";
         unknown.forEach((address, key) -> people().println(address + " " + key));
         terminal().err().println(unknown.isEmpty() ? "The keys of all hosts are known." : """
 
                 Compare each fingerprint with the output of this command on the host's console:
                   ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
-                Then give --pin ADDRESS=SHA256:.. to kha, or log in once with ssh.""");
+                Then %slog in once with ssh.""".formatted(pin));
         document(Map.of("unknown", unknown));
         return unknown.isEmpty() ? Main.DONE : Main.DIFFERS;
     }

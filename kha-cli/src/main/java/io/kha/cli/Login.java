@@ -3,6 +3,7 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Inventory;
+import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.Wording;
 import io.kha.ssh.Ssh;
@@ -20,7 +21,7 @@ final class Login {
     @Option(
             names = {"-u", "--user"},
             paramLabel = "NAME",
-            description = "The SSH user. Users other than root need sudo. Default: root.")
+            description = "The SSH user. Users other than root need sudo. Default: root, or with --system-ssh the one that ssh chooses.")
     private @Nullable String user;
 
     @Option(
@@ -35,6 +36,12 @@ final class Login {
             paramLabel = "FILE",
             description = "An OpenSSH client configuration, such as ~/.ssh/config.")
     private @Nullable Path config;
+
+    @Option(
+            names = "--system-ssh",
+            description =
+                    "Connect with this machine's ssh and its configuration, as for a ProxyCommand or a second factor. Default: on if $KHA_SYSTEM_SSH is 1.")
+    private @Nullable Boolean system;
 
     @Option(
             names = "--inventory",
@@ -56,9 +63,21 @@ final class Login {
             description = "Upload all binaries and images from this machine, instead of copying them between hosts.")
     private boolean noHandover;
 
+    boolean usesSystemSsh(Map<String, String> environment) {
+        if (system != null) {
+            return system;
+        }
+        var given = value(environment, "KHA_SYSTEM_SSH").orElse("0");
+        if (!given.matches("(?i)1|true|yes|0|false|no")) {
+            throw new KhaException(ErrorCode.INVALID_CALL, "KHA_SYSTEM_SSH is neither on nor off: set it to 1 or 0");
+        }
+        return given.matches("(?i)1|true|yes");
+    }
+
     Ssh ssh(Map<String, String> environment) {
-        var agent = value(environment, "SSH_AUTH_SOCK").map(Path::of);
-        var ssh = Ssh.as("root").wording(Wording.COMMAND).sudo().usualKeys();
+        boolean builtIn = !usesSystemSsh(environment);
+        var agent = value(environment, "SSH_AUTH_SOCK").filter(any -> builtIn).map(Path::of);
+        var ssh = (builtIn ? Ssh.as("root") : Ssh.system()).wording(Wording.COMMAND).sudo().usualKeys();
         for (var key : keys) {
             ssh = ssh.key(key);
         }

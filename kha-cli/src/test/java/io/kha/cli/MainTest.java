@@ -726,6 +726,17 @@ class MainTest {
     }
 
     @Test
+    void theSystemsSshTakesOnlyAConfigurationThatTheUserNames() throws IOException {
+        Files.writeString(folder.resolve("proxied"), "ProxyCommand nc %h %p");
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER + "ssh: {config: proxied}");
+        kha(1, "validate").says("--system-ssh");
+        kha(1, "validate --system-ssh").says("can run programs", "--ssh-config");
+        kha(0, "validate --system-ssh --ssh-config ./proxied");
+        assertEquals("the system's ssh", new Login().ssh(Map.of("KHA_SYSTEM_SSH", "1")).toString());
+        assertEquals("ssh as root", new Login().ssh(Map.of("KHA_SYSTEM_SSH", "0")).toString());
+    }
+
+    @Test
     void anInventoryBecomesADefinition() {
         for (var kind : List.of("ini", "yaml")) {
             kha(0, "init --inventory ../kha-core/src/test/resources/inventories/" + kind + "/hosts -f ./" + kind)

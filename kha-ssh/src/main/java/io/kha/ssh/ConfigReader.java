@@ -1,6 +1,7 @@
 package io.kha.ssh;
 
 import io.kha.internal.util.Shown;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Reads one configuration of OpenSSH with the files that it includes, and refuses the lines that ssh refuses. The limits are for all files together. */
@@ -43,8 +45,20 @@ final class ConfigReader {
     private static final int MOST_PARTS = 250_000;
 
     private final List<String> known = new ArrayList<>(KEYWORDS);
+    private Predicate<String> wanted = text -> !text.isEmpty() && !text.startsWith("#");
     private long size;
     private int parts;
+
+    /** Only the Host lines, which tell the names that ssh knows. It is for ssh to complain about the file. */
+    static List<ConfigLine> hostLines(Path file) {
+        var reader = new ConfigReader();
+        reader.wanted = Pattern.compile("(?i)^(host|include)[\\s=]").asPredicate();
+        try {
+            return reader.read(file, 0);
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
 
     List<ConfigLine> read(Path file, int depth) {
         var lines = new ArrayList<ConfigLine>();
@@ -54,7 +68,7 @@ final class ConfigReader {
             SavedText.lines(file, MEBIBYTES, (number, saved) -> decoded(saved)
                     .lines()
                     .map(String::strip)
-                    .filter(text -> !text.isEmpty() && !text.startsWith("#"))
+                    .filter(wanted)
                     .forEach(text -> lines.add(line(file + ", line " + number, text, depth))));
         } catch (IOException e) {
             throw new IllegalArgumentException(
@@ -94,7 +108,7 @@ final class ConfigReader {
                 throw line.refused("the files include each other in a circle");
             }
             for (var word : words) {
-                files(Settings.expand(Path.of("~/.ssh")).resolve(Settings.expand(Path.of(word))), place)
+                files(word, place)
                         .forEach(other -> line.included().add(read(other, depth + 1)));
             }
         }
@@ -117,13 +131,16 @@ final class ConfigReader {
                 : saved;
     }
 
-    /** The files that an absolute path with wildcards stands for, in the order of their names. */
-    private List<Path> files(Path pattern, String place) {
-        var found = List.of(pattern.getRoot());
-        for (var part : pattern) {
+    /** The files that a path with wildcards stands for, in the order of their names. On Windows, no Path can hold a wildcard. */
+    private List<Path> files(String typed, String place) {
+        var pattern = typed.replace(File.separatorChar, '/');
+        int fixed = pattern.split("[*?\\[]", 2)[0].lastIndexOf('/') + 1;
+        var start = Settings.expand(Path.of(pattern.substring(0, fixed)));
+        var found = List.of(Settings.expand(Path.of("~/.ssh")).resolve(start));
+        for (var part : pattern.substring(fixed).split("/", -1)) {
             found = found.stream()
                     .flatMap(folder ->
-                            within(folder, part.toString(), place).stream().sorted())
+                            within(folder, part, place).stream().sorted())
                     .toList();
         }
         return found.stream().filter(Files::isRegularFile).toList();
@@ -131,8 +148,11 @@ final class ConfigReader {
 
     private List<Path> within(Path folder, String name, String place) {
         count(1, place);
-        if (!name.matches(".*[*?\\[].*") || !Files.isDirectory(folder)) {
+        if (!name.matches(".*[*?\\[].*")) {
             return List.of(folder.resolve(name));
+        }
+        if (!Files.isDirectory(folder)) {
+            return List.of();
         }
         var found = new ArrayList<Path>();
         try (var entries = Files.newDirectoryStream(folder)) {

@@ -37,7 +37,7 @@ final class ConfiguredLogins {
         var other = own.otherAddress(host, dnsName);
         boolean byName = HostConfig.names(lines, host.name());
         var alias = byName ? host.name() : other.map(Address::name).orElse(address);
-        var said = new HostConfig(lines, alias, own.user, own.userOverConfig ? own.user : null);
+        var said = new HostConfig(lines, alias, own.user, own.userOverConfig ? own.user : null, own.wording);
         var login = byName && other.isPresent()
                 ? own
                 : dialled(own, said, address, other.map(Address::port).orElse(0));
@@ -45,11 +45,15 @@ final class ConfiguredLogins {
             if (!own.jumpOverConfig) {
                 said.jumps().ifPresent(way -> s.jump = jump(way, List.of()));
             }
-            s.unusedLine = HostConfig.onlyFor(lines, host.name(), alias)
+            s.unusedLine = unusedLine(lines, host, alias);
+        });
+    }
+
+    static Optional<String> unusedLine(List<ConfigLine> lines, Host host, String alias) {
+        return HostConfig.onlyFor(lines, host.name(), alias)
                     .map(
                             line -> line.place()
                                     + " does not apply: kha matches a pattern with a host's address, not with its node's name, so add the addresses or the whole names to this line");
-        });
     }
 
     /** The logins of a definition. Its files are read once for each such object, so a definition that is read again sees their changes. */
@@ -97,7 +101,7 @@ final class ConfiguredLogins {
         int at = last.lastIndexOf('@');
         var address = Address.parse(last.substring(at + 1));
         var said = new HostConfig(
-                lines, address.name(), System.getProperty("user.name"), at < 0 ? null : last.substring(0, at));
+                lines, address.name(), System.getProperty("user.name"), at < 0 ? null : last.substring(0, at), common.wording);
         var before =
                 way.size() > 1 ? way.subList(0, way.size() - 1) : said.jumps().orElse(List.of());
         var own = common.addresses.containsKey(address.name()) ? common : dialled(common, said, address.name(), 0);

@@ -3,8 +3,10 @@ package io.kha.ssh;
 import io.kha.Host;
 import io.kha.Inventory;
 import io.kha.SshLogin;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Elevation;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -32,8 +34,14 @@ final class DefinedLogins {
         this.transport = transport;
         this.common =
                 given.with(s -> top.config().filter(any -> !given.configGiven).ifPresent(file -> {
-                    s.config = ConfigLine.read(file);
-                    s.usualKeys = true;
+                    if (s.system == null) {
+                        s.config = ConfigLine.read(file);
+                        s.usualKeys = true;
+                    } else if (!file.equals(Settings.usersConfig())) {
+                        throw new IllegalArgumentException(
+                                "the definition's ssh.config is not passed to ssh, because such a file can run programs: if you trust "
+                                        + Shown.quoted(file.toString()) + ", name it with " + Remedy.SSH_CONFIG.in(s.wording));
+                    }
                 }));
         top.inventory()
                 .filter(any -> !given.inventoryGiven)
@@ -105,8 +113,9 @@ final class DefinedLogins {
                             .filter(any -> given.otherAddress(host, dnsName).isEmpty())
                             .ifPresent(other -> s.addresses = Map.of(address, Address.parse(other)));
                     s.jumpOverConfig = s.jump != null || login.jump().isPresent();
+                    s.definedJump = login.jump();
                     login.jump()
-                            .filter(way -> given.jump == null && !way.equalsIgnoreCase("none"))
+                            .filter(way -> s.system == null && given.jump == null && !way.equalsIgnoreCase("none"))
                             .ifPresent(way -> s.jump = configured.jump(List.of(way.split(",", -1)), List.of()));
                 });
         return configured.of(own, host, dnsName).with(s -> {

@@ -1,6 +1,7 @@
 package io.kha.ssh;
 
 import io.kha.Host;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.BackgroundThreads;
 import io.kha.ssh.SharedConnection.Share;
 import io.kha.transport.TransportException;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An attempt to connect to a host and log in. Confined to one thread. */
 final class Dial {
-    private static final Duration LOGIN = Duration.ofSeconds(30);
-    private static final int UNANSWERED = 5;
+    static final Duration LOGIN = Duration.ofSeconds(30);
+    static final int UNANSWERED = 5;
     private static final long WINDOW = 256 << 10;
     private static final int PACKET = 32 << 10;
 
@@ -144,14 +145,14 @@ final class Dial {
                     Kind.UNREACHABLE,
                     host.name(),
                     "no answer from " + where + " within " + settings.connectTimeout.toSeconds()
-                            + " s (check that the host is up and the address right)",
+                            + " s (check that the host is up and the address right)" + otherWay(),
                     e);
         }
         if (e instanceof ConnectException) {
             return new TransportException(
                     Kind.UNREACHABLE,
                     host.name(),
-                    where + ": " + e.getMessage() + " (check that sshd listens there)",
+                    where + ": " + e.getMessage() + " (check that sshd listens there)" + otherWay(),
                     e);
         }
         if (turnedAway(client, e)) {
@@ -168,10 +169,15 @@ final class Dial {
                     host.name(),
                     "sshd offers no algorithm that kha supports. kha does not support algorithms that are known to be weak. "
                             + message
-                            + " (the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config)",
+                            + " (the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config, or use " + Remedy.SYSTEM_SSH.in(settings.wording) + ")",
                     e);
         }
-        return new TransportException(Kind.UNREACHABLE, host.name(), where + ": " + message, e);
+        return new TransportException(Kind.UNREACHABLE, host.name(), where + ": " + message + otherWay(), e);
+    }
+
+    private String otherWay() {
+        return ". If ssh reaches the host, use " + Remedy.SYSTEM_SSH.in(settings.wording)
+                + (settings.configGiven ? "" : ", or name your SSH configuration with " + Remedy.SSH_CONFIG.in(settings.wording));
     }
 
     /** Whether the host took the connection and ended it before sshd said what it is. */

@@ -1,5 +1,8 @@
 package io.kha.ssh;
 
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.Home;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +46,7 @@ final class HostConfig {
     private static final Pattern TOKEN = Pattern.compile("%.?|\\$\\{[^}]*}");
 
     private final String alias;
+    private final String useSystem;
     private final String usualUser;
     private final @Nullable String givenUser;
     private final Map<String, ConfigLine> first = new HashMap<>();
@@ -55,7 +59,8 @@ final class HostConfig {
      * @param usualUser where the lines name none
      * @param givenUser goes before the lines, as in {@code user@host}
      */
-    HostConfig(List<ConfigLine> lines, String alias, String usualUser, @Nullable String givenUser) {
+    HostConfig(List<ConfigLine> lines, String alias, String usualUser, @Nullable String givenUser, Wording wording) {
+        this.useSystem = "; use the system's ssh with " + Remedy.SYSTEM_SSH.in(wording);
         this.alias = alias;
         this.usualUser = usualUser;
         this.givenUser = givenUser;
@@ -69,7 +74,7 @@ final class HostConfig {
         for (var keyword : NOT_TAKEN) {
             line(keyword).filter(line -> !isOff(line)).ifPresent(line -> {
                 throw line.refused(
-                        "kha does not support " + line.typed() + "; give kha a copy of the file without this line");
+                        "kha does not support " + line.typed() + useSystem);
             });
         }
     }
@@ -120,7 +125,7 @@ final class HostConfig {
                 if (doubt != null) {
                     throw doubt.refused(
                             "kha supports Match only with all, final, canonical, host, originalhost, user and localuser, and this Match block affects "
-                                    + line.typed() + "; give kha a copy of the file without this block");
+                                    + line.typed() + useSystem);
                 }
                 if (keyword.equals("identityfile")) {
                     keys.add(line);
@@ -213,7 +218,7 @@ final class HostConfig {
                                 .noneMatch(key -> path(line, line.value()).equals(Path.of(key + "-cert.pub"))))
                 .ifPresent(line -> {
                     throw line.refused(
-                            "kha reads an SSH certificate only from the path of its IdentityFile followed by -cert.pub");
+                            "kha reads an SSH certificate only from the path of its IdentityFile followed by -cert.pub" + useSystem);
                 });
         return files;
     }
@@ -245,7 +250,7 @@ final class HostConfig {
             var forward = FORWARD.matcher(String.join(" ", line.words()));
             if (!line.keyword().equals(JUMP) && !forward.matches()) {
                 throw line.refused(
-                        "kha runs no ProxyCommand, and supports only the form ssh -W %h:%p HOST; write ProxyJump instead");
+                        "kha runs no ProxyCommand, and supports only the form ssh -W %h:%p HOST" + useSystem);
             }
             var hosts = line.keyword().equals(JUMP) ? line.value() : forward.group(forward.group(1) == null ? 2 : 1);
             return List.of(expanded(line, hosts, tokens()).replace("ssh://", "").split(",", -1));
@@ -258,7 +263,7 @@ final class HostConfig {
 
     private Map<String, String> tokens() {
         return Map.of(
-                "%d", System.getProperty("user.home"),
+                "%d", Home.directory(),
                 "%u", System.getProperty("user.name"),
                 "%h", hostName().orElse(alias),
                 "%k", keyAlias().orElse(alias),
@@ -267,13 +272,13 @@ final class HostConfig {
                 "%r", user());
     }
 
-    private static String expanded(ConfigLine line, String text, Map<String, String> tokens) {
+    private String expanded(ConfigLine line, String text, Map<String, String> tokens) {
         var length = new AtomicInteger(text.length());
         return TOKEN.matcher(text).replaceAll(token -> {
             var value = token.group().equals("%%") ? "%" : tokens.get(token.group());
             if (value == null) {
                 throw line.refused(
-                        "kha does not expand " + token.group() + " in " + line.typed() + "; write its value there");
+                        "kha does not expand " + token.group() + " in " + line.typed() + "; write its value there" + useSystem);
             }
             if (length.addAndGet(value.length()) > LONGEST) {
                 throw line.refused("the value grows to more than " + LONGEST + " characters");

@@ -77,9 +77,9 @@ final class HostKeyCheck implements HostKeyVerifier {
     @Override
     public boolean verify(String hostname, int port, PublicKey offered) {
         String reason;
-        if (offered instanceof Certificate<?> certificate) {
+        if (offered instanceof Certificate<?> certificate && !small(certificate.getKey())) {
             reason = judge(HostKey.inside(certificate), certificate);
-        } else if (small(offered)) {
+        } else if (offered instanceof Certificate<?> || small(offered)) {
             reason = "the host key is an RSA key of less than " + SMALLEST_RSA + " bits. Make a new host key.";
         } else {
             reason = judge(HostKey.of(offered), null);
@@ -106,7 +106,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         if (authorities().isEmpty()) {
             return keys.isEmpty() ? PLAIN : keys;
         }
-        var certificates = PLAIN.stream().filter(t -> !t.startsWith("rsa")).map(t -> t + "-cert-v01@openssh.com");
+        var certificates = PLAIN.stream().map(t -> t + "-cert-v01@openssh.com");
         return Stream.concat(certificates, keys.stream()).distinct().toList();
     }
 
@@ -153,12 +153,18 @@ final class HostKeyCheck implements HostKeyVerifier {
     private String unknown(HostKey key) {
         // With the port, for hosts behind one address; a shell would take brackets for a pattern.
         var pinned = KnownHosts.name(host.address(), host.port()).replaceFirst("^\\[([^:]*)]", "$1");
+        var file = files.stream()
+                .filter(each -> !Settings.MACHINES_KNOWN_HOSTS.contains(each))
+                .map(Path::toString)
+                .filter(name -> !name.matches("(?i)[/\\\\]dev[/\\\\]null|nul"))
+                .findFirst()
+                .orElse("FILE, and name that file with " + Remedy.KNOWN_HOSTS.in(wording));
         return "the host key " + key + " is not known. Compare the key with what ssh-keygen -lf /etc/ssh/ssh_host_"
                 + key.type().replaceAll("^ssh-|-sha2.*$", "")
                 + "_key.pub prints on the host's own console. Then pin the key ("
                 + Remedy.PIN.in(wording, pinned, key.fingerprint()) + ") or add the key (ssh-keyscan -p "
                 + host.port() + " " + host.address()
-                + (files.isEmpty() ? "" : " >> " + files.get(0)) + ").";
+                + " >> " + file + ").";
     }
 
     /** The lines about this host; those without a port count when there are none with it. */

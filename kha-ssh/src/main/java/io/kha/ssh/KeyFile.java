@@ -64,7 +64,7 @@ final class KeyFile {
     static KeyText text(LoginKey login, @Nullable Secret passphrase, Wording wording) throws UnusableException {
         KeyText key = text(login, wording);
         if (key.locked() && passphrase == null) {
-            throw login.unreadable("the key has a passphrase: give the passphrase " + Remedy.PASSPHRASE.in(wording));
+            throw login.unreadable("the key has a passphrase: give the passphrase " + Remedy.PASSPHRASE.in(wording) + ", or let ssh ask for it with " + Remedy.SYSTEM_SSH.in(wording));
         }
         return key;
     }
@@ -82,7 +82,7 @@ final class KeyFile {
         if (type.startsWith("sk-")) {
             throw login.unreadable(
                     "the key is on a security key, which only an agent can use: add the file to an agent (ssh-add)"
-                            + Remedy.AGENT.in(wording));
+                            + Remedy.AGENT.in(wording) + ", or use " + Remedy.SYSTEM_SSH.in(wording));
         }
         if (!type.isEmpty() && !SPOKEN.contains(type)) {
             throw login.unreadable("keys of type " + type + " are not supported: make one with ssh-keygen -t ed25519");

@@ -49,7 +49,7 @@ final class Login {
             throw refused(
                     settings.agent == null
                             ? "no key, agent or password to log in with as " + settings.user + ": give "
-                                    + Remedy.CREDENTIALS.in(settings.wording)
+                                    + Remedy.CREDENTIALS.in(settings.wording) + "; if ssh can log in, use " + Remedy.SYSTEM_SSH.in(settings.wording)
                             : "the agent at " + settings.agent + " holds no key: add a key (ssh-add)",
                     null);
         }
@@ -82,6 +82,13 @@ final class Login {
                     e);
         }
         var takes = client.getUserAuth().getAllowedMethods();
+        var system = Remedy.SYSTEM_SSH.in(settings.wording);
+        if (client.getUserAuth().hadPartialSuccess()) {
+            return refused(
+                    "sshd wants a second factor from user " + settings.user + " (" + String.join(", ", takes)
+                            + "): use the system's ssh, which can ask for it, with " + system,
+                    e);
+        }
         return refused(
                 "refused user " + settings.user + " with " + String.join(" and ", means.names())
                         + (inner == e ? "" : ": " + message)
@@ -90,7 +97,8 @@ final class Login {
                                 ? " (each key of the agent counts for MaxAuthTries: name the right key with "
                                         + Remedy.KEY.in(settings.wording) + ")"
                                 : " (check that the key is in the user's ~/.ssh/authorized_keys there, and that the user may log in)")
-                        + (means.passedOver().isEmpty() ? "" : ". Also, " + String.join("; ", means.passedOver())),
+                        + (means.passedOver().isEmpty() ? "" : ". Also, " + String.join("; ", means.passedOver()))
+                        + ". If ssh can log in, use " + system,
                 e);
     }
 

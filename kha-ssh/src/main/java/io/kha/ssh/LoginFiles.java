@@ -28,7 +28,11 @@ final class LoginFiles {
         var files = new LoginFiles();
         for (var host : Lists.concat(cluster.hosts(), cluster.leaving())) {
             try {
-                files.check(logins.apply(host));
+                var login = logins.apply(host);
+                if (login.system != null) {
+                    var unused = SshArguments.of(login, host, cluster.dnsName(host));
+                }
+                files.check(login);
             } catch (IllegalArgumentException e) {
                 if (!files.error(e)) {
                     break; // or a large, bad file is read for each host
@@ -58,7 +62,7 @@ final class LoginFiles {
                             WHERE,
                             String.valueOf(e.getMessage()),
                             "provide the key file before kha connects to the hosts"));
-                } else {
+                } else if (login.system == null) { // ssh reads more types of keys
                     error(e);
                 }
             }

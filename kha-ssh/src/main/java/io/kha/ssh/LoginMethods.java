@@ -1,11 +1,13 @@
 package io.kha.ssh;
 
 import io.kha.Secret;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.BackgroundThreads;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 import net.schmizz.sshj.userauth.keyprovider.KeyPairWrapper;
@@ -33,23 +35,24 @@ record LoginMethods(List<AuthMethod> methods, List<String> names, List<String> p
         var means = new LoginMethods(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         Path socket = settings.agent;
         Agent agent = socket == null ? null : new Agent(socket, background);
-        List<HostKey> all = agent == null ? List.of() : means.keysOf(agent);
+        List<HostKey> all = agent == null ? List.of() : means.keysOf(agent, settings);
+        var usual = settings.usualKeys && settings.keys.isEmpty() ? usualKeys() : List.<LoginKey>of();
         var held = new ArrayList<>(all);
         for (LoginKey key : settings.keys) {
             List<HostKey> named = about(key, held);
             if (agent != null && !named.isEmpty()) {
                 means.names.add(key.name());
-                means.methods.add(new AuthAgent(agent::sign, named));
+                means.methods.add(byAgent(agent, named, List.of(key)));
                 held.removeAll(named);
             } else {
                 means.add(key, settings);
             }
         }
         if (agent != null && !held.isEmpty()) {
-            means.methods.add(new AuthAgent(agent::sign, held));
+            means.methods.add(byAgent(agent, held, usual));
             means.names.add((means.names.isEmpty() ? "" : "other ") + "keys of the agent at " + socket);
         }
-        for (LoginKey key : settings.usualKeys && settings.keys.isEmpty() ? usualKeys() : List.<LoginKey>of()) {
+        for (LoginKey key : usual) {
             if (about(key, all).isEmpty()) {
                 means.add(key, settings);
             }
@@ -64,7 +67,28 @@ record LoginMethods(List<AuthMethod> methods, List<String> names, List<String> p
         return means;
     }
 
-    private List<HostKey> keysOf(Agent agent) throws InterruptedException {
+    /** Offers the certificates beside the key files first. The agent signs only for an identity that it holds, so it is asked for that. */
+    private static AuthAgent byAgent(Agent agent, List<HostKey> held, List<LoginKey> files) {
+        var signers = new LinkedHashMap<HostKey, HostKey>();
+        for (var file : files) {
+            HostKey certificate = file.certificate();
+            HostKey half = file.half();
+            if (certificate != null && half != null && certificate.isAbout(half)) {
+                about(file, held).forEach(identity -> signers.putIfAbsent(certificate, identity));
+            }
+        }
+        held.forEach(identity -> signers.put(identity, identity));
+        return new AuthAgent(
+                (key, data, flags) -> agent.sign(signers.getOrDefault(key, key), data, flags),
+                List.copyOf(signers.keySet()));
+    }
+
+    private List<HostKey> keysOf(Agent agent, Settings settings) throws InterruptedException {
+        if (String.valueOf(settings.agent).replace('\\', '/').matches("/+\\./pipe/.*")) {
+            passedOver.add("the agent at " + settings.agent + " is a named pipe, which needs the system's ssh: use "
+                    + Remedy.SYSTEM_SSH.in(settings.wording));
+            return List.of();
+        }
         try {
             return agent.keys();
         } catch (Agent.AgentException e) {
@@ -80,7 +104,7 @@ record LoginMethods(List<AuthMethod> methods, List<String> names, List<String> p
                 : held.stream().filter(k -> k.isAbout(half)).toList();
     }
 
-    private static List<LoginKey> usualKeys() {
+    static List<LoginKey> usualKeys() {
         return Stream.of("id_rsa", "id_ecdsa", "id_ed25519")
                 .map(name -> Settings.expand(Path.of("~/.ssh", name)))
                 .filter(Files::exists)

@@ -5,6 +5,7 @@ import io.kha.Secret;
 import io.kha.Wording;
 import io.kha.internal.shell.Elevation;
 import io.kha.internal.util.Copyable;
+import io.kha.internal.util.Home;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +23,7 @@ final class Settings extends Copyable<Settings> {
     static final List<Path> MACHINES_KNOWN_HOSTS =
             List.of(Path.of("/etc/ssh/ssh_known_hosts"), Path.of("/etc/ssh/ssh_known_hosts2"));
 
-    String user;
+    String user; // empty if the system's ssh chooses
     boolean userOverConfig;
     boolean userGiven; // and so goes before a definition's
     boolean knownHostsOverConfig;
@@ -68,6 +69,14 @@ final class Settings extends Copyable<Settings> {
     Wording wording = Wording.JAVA;
     int connectAttempts = 3;
     Duration keepAlive = Duration.ofSeconds(5);
+
+    @Nullable
+    SystemSsh system;
+
+    // for the system's ssh, in place of config and jump
+    Optional<Path> configFile = Optional.empty();
+    List<ConfigLine> hostLines = List.of();
+    Optional<String> definedJump = Optional.empty();
 
     Settings(String user) {
         this.user = user;
@@ -117,8 +126,10 @@ final class Settings extends Copyable<Settings> {
 
     /** A path in which {@code ~} at the begin stands for the home folder, as in a shell. */
     static Path expand(Path path) {
-        return path.startsWith("~")
-                ? Path.of(System.getProperty("user.home"), path.toString().substring(1))
-                : path;
+        return Home.expanded(path);
+    }
+
+    static Path usersConfig() {
+        return expand(Path.of("~/.ssh/config"));
     }
 }

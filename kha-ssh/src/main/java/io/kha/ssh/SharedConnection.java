@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedConnection {
     /** A refusal is told to who asks this soon after it as well: hosts of a large fleet are connected to in several rounds. */
-    private static final Duration REFUSED = Duration.ofSeconds(2);
+    static final Duration REFUSED = Duration.ofSeconds(2);
 
     private final Host host;
     private final Ssh way;

@@ -1,8 +1,5 @@
 package io.kha.ssh;
 
-import io.github.resilience4j.core.IntervalFunction;
-import io.github.resilience4j.retry.Retry;
-import io.github.resilience4j.retry.RetryConfig;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
@@ -26,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,13 +54,10 @@ import net.schmizz.sshj.Config;
  * <p>Connecting is tried three times, to a jump host too, the rest not at all. A host that goes silent is noticed within five
  * {@link #keepAlive keepAlives}, 25 seconds unless set otherwise.
  *
- * <p>Immutable and thread-safe. Holds no connection, and no thread when none is open.
+ * <p>Immutable and thread-safe. Holds no connection, and no thread when none is open, except for {@link #system()}.
  */
 @CheckReturnValue
 public final class Ssh implements Transport {
-    /** How many times longer a host that is busy with logins is left alone. */
-    private static final int TURNED_AWAY = 4;
-
     private final Settings settings;
     private final Config config;
     private final BackgroundThreads background;
@@ -87,6 +82,27 @@ public final class Ssh implements Transport {
     /** Logs in as this user, with settings. */
     public static Ssh as(String user, UnaryOperator<Ssh> settings) {
         return settings.apply(as(user));
+    }
+
+    /**
+     * Connects with the {@code ssh} in the PATH, which gets this program's environment and reads the user's configuration. ssh chooses the
+     * user unless {@link #user} or the definition names one, and a user other than root needs sudo. Host keys are always verified.
+     *
+     * <p>ssh may ask on the terminal for a password or a second factor, once for each host or bastion. Its connections are shared with
+     * the values derived from this one, and stay open until {@link #close()}. On Windows it logs in for each command, and cannot ask.
+     *
+     * <p>Connecting is refused with {@link #password}, {@link #passphrase}, {@link #key(Secret)}, {@link #pin}, {@link #jump} and
+     * {@link #acceptUnknownHostKeysInsecurely}, and with a configuration other than {@code ~/.ssh/config} that only the definition names.
+     */
+    public static Ssh system() {
+        return system(new SystemSsh(System.getenv(), !SystemSsh.WINDOWS)).sudo();
+    }
+
+    static Ssh system(SystemSsh client) {
+        return new Ssh(new Settings(""), new Algorithms(), new BackgroundThreads()).with(s -> {
+            s.system = client;
+            s.hostLines = ConfigReader.hostLines(Settings.usersConfig());
+        });
     }
 
     /** Logs in as another user, with all other settings as they are. After {@link #config}, this user goes before that of the file. */
@@ -130,13 +146,21 @@ public final class Ssh implements Transport {
      * Follows a configuration of OpenSSH, such as {@code ~/.ssh/config}, which is read now. What it says of a host's name, user, port, jump
      * hosts, agent and known hosts goes before the settings of this value, and its keys are tried first. A host is looked up by its node's name
      * if a {@code Host} line has that very name, and otherwise by its DNS name or address. Where kha cannot follow the file, as with
-     * {@code Match exec}, the connection is refused with the line.
+     * {@code Match exec}, the connection is refused with the line: use {@link #system()}, which passes the file to ssh.
      *
      * @throws IllegalArgumentException if the file, or one that it includes, cannot be read or has a malformed line
      */
     public Ssh config(Path file) {
         return with(s -> {
-            s.config = ConfigLine.read(Settings.expand(file));
+            var path = Settings.expand(file);
+            if (s.system == null) {
+                s.config = ConfigLine.read(path);
+            } else if (Files.isReadable(path)) {
+                s.configFile = Optional.of(path);
+                s.hostLines = ConfigReader.hostLines(path);
+            } else {
+                throw new IllegalArgumentException("the SSH configuration " + path + " does not exist or cannot be read");
+            }
             s.configGiven = true;
             s.userOverConfig = false;
             s.knownHostsOverConfig = false;
@@ -317,6 +341,10 @@ public final class Ssh implements Transport {
      * time, for all hosts behind it; when that one breaks, so do theirs.
      */
     public Ssh jump(Host host, Ssh way) {
+        if (way.settings.system != null) {
+            throw new IllegalArgumentException(
+                    "Ssh.system() cannot serve only the bastion: use it for the hosts, and set ProxyJump in the SSH configuration");
+        }
         return with(s -> s.jump = new SharedConnection(host, way));
     }
 
@@ -398,8 +426,13 @@ public final class Ssh implements Transport {
     }
 
     private Connection open(Ssh login, Host host, Optional<String> dnsName) throws InterruptedException {
+        var system = login.settings.system;
+        boolean handover = settings.handover && login.settings.handover;
+        if (system != null) {
+            return Attempts.of(login.settings, host, () -> true, () -> system.connect(login.settings, host, dnsName, handover));
+        }
         return new ShellConnection(login.reach(host, dnsName), login.settings.elevation.in(login.settings.wording))
-                .handingOn(settings.handover && login.settings.handover);
+                .handingOn(handover);
     }
 
     SshShell reach(Host host) throws InterruptedException {
@@ -412,32 +445,13 @@ public final class Ssh implements Transport {
         requireKeys(host);
         SharedConnection jump = settings.jump;
         var onTheWay = new AtomicBoolean(); // what was tried there as often as it may be is not tried again
-        var pauses = IntervalFunction.ofExponentialRandomBackoff(500, 2.0, 0.5);
-        var retries = RetryConfig.custom()
-                .maxAttempts(settings.connectAttempts)
-                .intervalBiFunction((attempt, outcome) -> pauses.apply(attempt)
-                        * (outcome.isLeft() && outcome.getLeft() instanceof TurnedAwayException ? TURNED_AWAY : 1))
-                .retryOnException(
-                        e -> !onTheWay.get() && e instanceof TransportException t && t.kind() == Kind.UNREACHABLE)
-                .build();
-        try {
-            return Retry.of("connect " + host.name(), retries).executeCallable(() -> {
-                var dial = new Dial(settings, config, reached, background);
-                onTheWay.set(true);
-                SharedConnection.Share way = jump == null ? null : jump.take();
-                onTheWay.set(false);
-                return dial.connect(way);
-            });
-        } catch (RuntimeException e) {
-            if (Thread.interrupted()) {
-                throw (InterruptedException) new InterruptedException("connecting to " + host).initCause(e);
-            }
-            throw e;
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new TransportException(Kind.UNREACHABLE, host.name(), String.valueOf(e.getMessage()), e);
-        }
+        return Attempts.of(settings, host, () -> !onTheWay.get(), () -> {
+            var dial = new Dial(settings, config, reached, background);
+            onTheWay.set(true);
+            SharedConnection.Share way = jump == null ? null : jump.take();
+            onTheWay.set(false);
+            return dial.connect(way);
+        });
     }
 
     /** Reports unusable keys before a host is contacted. With an agent, the file of the public half is enough. */
@@ -453,9 +467,18 @@ public final class Ssh implements Transport {
         }
     }
 
+    /** Ends the ssh processes of {@link #system()}, as soon as no connection needs them. */
+    @Override
+    public void close() {
+        Stream.of(List.of(this), settings.hosts.values(), settings.pools.values())
+                .flatMap(Collection::stream)
+                .flatMap(login -> Stream.ofNullable(login.settings.system))
+                .forEach(SystemSsh::close);
+    }
+
     @Override
     public String toString() {
-        return "ssh as " + settings.user;
+        return settings.system == null ? "ssh as " + settings.user : "the system's ssh";
     }
 
     private Ssh with(Consumer<Settings> change) {

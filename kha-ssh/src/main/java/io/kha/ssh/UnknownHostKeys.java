@@ -26,6 +26,10 @@ final class UnknownHostKeys {
             var known =
                     KnownHosts.name(reached.known().address(), reached.known().port());
             try {
+                if (login.system != null) {
+                    unknown.putAll(login.system.unknownKey(login, host, cluster.dnsName(host)));
+                    continue;
+                }
                 new Dial(login, config, reached, background)
                         .unknownKey(login.jump == null ? null : login.jump.take())
                         .ifPresent(key -> unknown.put(known, key.fingerprint() + " (" + key.type() + ")"));

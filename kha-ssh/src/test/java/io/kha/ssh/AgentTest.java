@@ -111,6 +111,35 @@ class AgentTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
+    @Test
+    void a_certificate_that_is_newer_than_what_the_agent_holds_logs_in() throws Exception {
+        Path ca = Sshd.key(folder, "ca", "ed25519", "");
+        try (var sshd = Sshd.start(folder, "TrustedUserCAKeys " + ca + ".pub");
+                var agent = Running.start(folder.resolve("agent"))) {
+            for (String type : List.of("rsa", "ed25519")) {
+                Path key = Sshd.key(folder, "daily_" + type, type, "");
+                if (type.equals("ed25519")) {
+                    Sshd.run(0, "ssh-keygen", "-qs", "" + ca, "-Iold", "-n", Sshd.ME, "-V-2d:-1d", key + ".pub");
+                }
+                agent.add(key);
+                Files.delete(key);
+                Sshd.run(0, "ssh-keygen", "-qs", "" + ca, "-Inew", "-n", Sshd.ME, key + ".pub");
+                Ssh ssh = Ssh.as(Sshd.ME).pin(sshd.fingerprint("host_ed25519")).key(key);
+                assertEquals(Sshd.ME, whoami(ssh.agent(agent.socket()), sshd.host()), type);
+            }
+        }
+    }
+
+    @Test
+    void the_agent_of_windows_needs_the_systems_ssh() throws Exception {
+        try (var sshd = Sshd.start(folder)) {
+            Ssh ssh = Ssh.as(Sshd.ME).pin(sshd.fingerprint("host_ed25519"));
+            var e = refused(Kind.AUTHENTICATION, ssh.agent(Path.of("\\\\.\\pipe\\openssh-ssh-agent")), sshd.host());
+            assertTrue(e.getMessage().matches(".*named pipe.*Ssh.system\\(\\)"), e.getMessage());
+        }
+    }
+
     @Test
     void a_security_key_logs_in() throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();

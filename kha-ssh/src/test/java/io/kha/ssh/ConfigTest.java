@@ -10,6 +10,7 @@ import io.kha.Cni;
 import io.kha.Host;
 import io.kha.Inventory;
 import io.kha.Programs;
+import io.kha.Wording;
 import io.kha.transport.TransportException.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +83,7 @@ class ConfigTest extends WithSshd {
                             .split(" ", 2))
                     .filter(parts -> parts.length == 2)
                     .forEach(parts -> judge.merge(parts[0], parts[1], (a, b) -> a + " " + b));
-            var said = new HostConfig(ConfigLine.read(file), alias, ME, null);
+            var said = new HostConfig(ConfigLine.read(file), alias, ME, null, Wording.JAVA);
             assertEquals(
                     Stream.of("hostname", "user", "port", "identityfile", "proxyjump", "hostkeyalias", "identityagent")
                             .map(key -> judge.getOrDefault(key, ""))
@@ -133,7 +134,7 @@ class ConfigTest extends WithSshd {
         }
         assertThrows(IllegalArgumentException.class, () -> Ssh.as(ME).config(folder.resolve("absent")));
         var wide = Files.writeString(folder.resolve("wide"), "User ops\r\n", StandardCharsets.UTF_16);
-        assertEquals("ops", new HostConfig(ConfigLine.read(wide), "m1", ME, null).user());
+        assertEquals("ops", new HostConfig(ConfigLine.read(wide), "m1", ME, null, Wording.JAVA).user());
     }
 
     @Test

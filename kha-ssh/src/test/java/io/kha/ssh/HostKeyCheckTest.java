@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Host;
 import io.kha.transport.TransportException;
+import io.kha.transport.TransportException.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
@@ -193,5 +194,37 @@ class HostKeyCheckTest {
         same(false, certified, ca);
         certify("ca", "-n", "127.0.0.1");
         same(false, certified, ca);
+    }
+
+    @Test
+    void an_rsa_host_certificate_counts_for_its_principals() throws Exception {
+        Path ca = Sshd.key(folder, "ca", "ed25519", "");
+        Path key = Sshd.key(folder, "host_rsa", "rsa", "");
+        for (var algorithm : List.of("rsa-sha2-512", "rsa-sha2-256")) {
+            for (var principal : List.of(Sshd.ADDRESS, "other")) {
+                Sshd.run(0, "ssh-keygen", "-qhs", "" + ca, "-Ihost", "-n", principal, key + ".pub");
+                try (var sshd = Sshd.start(
+                        folder,
+                        List.of("host_rsa"),
+                        "HostCertificate " + key + "-cert.pub",
+                        "HostKeyAlgorithms " + algorithm + "," + algorithm + AuthAgent.CERTIFICATE)) {
+                    var ssh = Ssh.as(Sshd.ME).key(folder.resolve("user")).knownHosts(sshd.knownHosts("@cert-authority * {ca}"));
+                    if (principal.equals("other")) {
+                        WithSshd.refused(Kind.HOST_KEY, ssh, sshd.host());
+                    } else {
+                        assertEquals(Sshd.ME, WithSshd.whoami(ssh, sshd.host()));
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void nobody_is_told_to_add_a_key_to_dev_null() throws Exception {
+        try (var sshd = Sshd.start(folder)) {
+            var config = Files.writeString(folder.resolve("vagrant"), "UserKnownHostsFile /dev/null");
+            var e = WithSshd.refused(Kind.HOST_KEY, sshd.ssh().config(config), sshd.host());
+            assertTrue(e.getMessage().contains(">> FILE, and name that file with .knownHosts(..)"), e.getMessage());
+        }
     }
 }

@@ -75,7 +75,7 @@ class HostKeyMatrixTest {
             plain("host_rsa"),
             certified("valid", null, "host_ed25519", "ca -h -n 127.0.0.1"),
             certified("of an RSA authority", null, "host_ecdsa", "ca_rsa -h -n 127.0.0.1,localhost"),
-            certified("of an RSA key", Stricter.RSA, "host_rsa", "ca -h -n 127.0.0.1"),
+            certified("of an RSA key", null, "host_rsa", "ca -h -n 127.0.0.1"),
             certified("for some names", null, "host_ecdsa", "ca -h -n other,127.0.0.*"),
             certified("with SHA-1", Stricter.FLAWED, "host_ed25519", "ca_rsa -t ssh-rsa -h -n 127.0.0.1"),
             certified("expired", null, "host_ed25519", "ca -h -n 127.0.0.1 -V -2d:-1d"),

@@ -23,7 +23,6 @@ final class KnownHostsCases {
                 "If a CA is known for a host, an invalid host certificate is rejected, even if its key is in known_hosts."),
         PORT("If a CA is listed for a host and port, CAs listed for that host without a port are ignored."),
         NO_NAME("A host certificate without principals is not valid for any host."),
-        RSA("kha does not request RSA host certificates, so the plain RSA key must be in known_hosts."),
         TYPE("A known_hosts line must name the key type (ssh-rsa), not a signature algorithm (rsa-sha2-512).");
 
         final String why;

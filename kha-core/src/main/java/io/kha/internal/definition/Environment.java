@@ -1,22 +1,21 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.util.Home;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads the environment variables and the home folder that a definition or a path names, and who runs kha. No other class reads the environment. */
+/** Reads the environment variables and the home folder that a definition or a path names, and who runs kha. */
 public final class Environment {
     private Environment() {}
 
     /** A path with the home folder in place of a leading {@code ~}. */
     public static Path expanded(Path path) {
-        return path.startsWith("~")
-                ? Path.of(System.getProperty("user.home"), path.toString().substring(1))
-                : path;
+        return Home.expanded(path);
     }
 
     /** The reverse of {@link #expanded}. */
     static String abbreviated(String path) {
-        var home = System.getProperty("user.home") + "/";
+        var home = Home.directory() + "/";
         return home.length() > 1 && path.startsWith(home) ? "~/" + path.substring(home.length()) : path;
     }
 

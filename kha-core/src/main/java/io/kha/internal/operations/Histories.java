@@ -107,8 +107,11 @@ public final class Histories {
                     .get(Ownership.CLAIM);
             return fleet;
         } catch (UnknownRead u) {
+            var why = u.why() == UnknownRead.Why.UNREACHABLE && u.getCause() != null
+                    ? ". " + u.getCause().getMessage()
+                    : "";
             throw ErrorCode.UNREADABLE_STATE.exception(
-                    "the history cannot be read: " + u.getMessage() + ": " + Remedies.of(u), u);
+                    "the history cannot be read: " + u.getMessage() + ": " + Remedies.of(u) + why, u);
         }
     }
 }

@@ -91,6 +91,9 @@ public enum Remedy {
     PASSPHRASE("with .passphrase(..)", "in KHA_SSH_PASSPHRASE"),
     AGENT(" and give .agent(..)", ""),
     PIN(".pin(\"%s\", \"%s\")", "--pin %s=%s"),
+    KNOWN_HOSTS(".knownHosts(..)", "--known-hosts FILE"),
+    SSH_CONFIG(".config(..)", "--ssh-config FILE"),
+    SYSTEM_SSH("Ssh.system()", "--system-ssh"),
     PASSWORDS_AND_JUMPS(
             "set passwords and jump hosts in Ssh",
             "set KHA_SSH_PASSWORD and KHA_SUDO_PASSWORD, and name jump hosts in `ssh.jump`"),

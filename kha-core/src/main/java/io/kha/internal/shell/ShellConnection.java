@@ -35,6 +35,7 @@ public final class ShellConnection implements Connection {
     private final TimeLimits limits;
     private final SecureRandom random = new SecureRandom();
     private volatile boolean handsOn;
+    private volatile boolean overSshd;
     private volatile boolean closed;
 
     /**
@@ -61,6 +62,13 @@ public final class ShellConnection implements Connection {
     public ShellConnection handingOn(boolean allowed) {
         handsOn = allowed;
         return this;
+    }
+
+    /** Returns a replacement for a client whose SSH connection is kha's alone, so that a takeover or missing heartbeats may end it. */
+    public ShellConnection overSshd(Elevation other) {
+        var connection = new ShellConnection(host, other, state, limits);
+        connection.overSshd = true;
+        return connection;
     }
 
     @Override
@@ -208,7 +216,7 @@ public final class ShellConnection implements Connection {
     private Lease lease(String holder, String how) throws TransportException, InterruptedException {
         String mark = mark();
         var script = new Script(mark, state).include("lease");
-        script.line("sec begin").call("lease", holder.replaceAll("\\p{Cntrl}", " "), how, host.served() ? "yes" : "no");
+        script.line("sec begin").call("lease", holder.replaceAll("\\p{Cntrl}", " "), how, overSshd || host.served() ? "yes" : "no");
         Exchange exchange = start(script, mark, false);
         try {
             return ShellLease.take(host.name(), exchange, this::notBegun, limits.lease());
