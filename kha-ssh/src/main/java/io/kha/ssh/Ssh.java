@@ -343,7 +343,7 @@ public final class Ssh implements Transport {
     public Ssh jump(Host host, Ssh way) {
         if (way.settings.system != null) {
             throw new IllegalArgumentException(
-                    "Ssh.system() cannot serve only the bastion: use it for the hosts, and set ProxyJump in the SSH configuration");
+                    Remedy.SYSTEM_SSH.in(settings.wording) + " cannot serve only the bastion: use it for the hosts, and set ProxyJump in the SSH configuration");
         }
         return with(s -> s.jump = new SharedConnection(host, way));
     }
