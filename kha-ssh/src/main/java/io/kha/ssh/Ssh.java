@@ -370,6 +370,7 @@ public final class Ssh implements Transport {
     /**
      * How often it is tried to connect, with growing pauses of half a second and more in between; 3 unless set. Only a host that cannot
      * be reached, or whose connection ends during login, is tried again, never one whose key is wrong or that refuses the user.
+     * {@link #system()} tries again only within the {@link #connectTimeout}.
      */
     public Ssh connectAttempts(int attempts) {
         if (attempts < 1) {
@@ -429,7 +430,9 @@ public final class Ssh implements Transport {
         var system = login.settings.system;
         boolean handover = settings.handover && login.settings.handover;
         if (system != null) {
-            return Attempts.of(login.settings, host, () -> true, () -> system.connect(login.settings, host, dnsName, handover));
+            // A timeout is reported at once, so that an apply can say what it waits for.
+            long deadline = System.nanoTime() + login.settings.connectTimeout.toNanos();
+            return Attempts.of(login.settings, host, () -> System.nanoTime() - deadline < 0, () -> system.connect(login.settings, host, dnsName, handover));
         }
         return new ShellConnection(login.reach(host, dnsName), login.settings.elevation.in(login.settings.wording))
                 .handingOn(handover);

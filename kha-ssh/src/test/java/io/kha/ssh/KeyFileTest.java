@@ -194,7 +194,7 @@ class KeyFileTest {
         assertEquals(
                 could
                         + "the key is on a security key, which only an agent can use: add the file to an agent (ssh-add) and give"
-                        + " .agent(..)",
+                        + " .agent(..), or use Ssh.system()",
                 refused(some, null));
         assertEquals("the key file DIR/none does not exist", refused(folder.resolve("none"), null));
         assertTrue(refused(folder, null).startsWith("the key file DIR could not be read: "), refused(folder, null));
