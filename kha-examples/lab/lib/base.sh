@@ -14,10 +14,11 @@ layer() { echo "$lab_cache/layers/$1-$(layer_recipe "$1" | digest_of -)"; }
 
 layer_recipe() {
     echo "$base_packages ${base_quiet[*]} $lab_suite $lab_password"
-    declare -f make_base; cat "$lab_home"/files/{mounts,kha-lab-mounts.service}
+    declare -f make_base bootstrap; cat "$lab_home"/files/{mounts,kha-lab-mounts.service}
     case $1 in
         base) ;;
-        vm) declare -f make_vm apt_in; echo "$vm_packages" ;;
+        tools) declare -f apt_in fill_tools; cat "$lab_home"/files/*.c ;;
+        vm) declare -f make_vm apt_in_vm apt_in; echo "$vm_packages" ;;
         debian13) declare -f make_debian13 apt_in runtime_in containerd_config fill_containerd1; cat "$lab_home/files/runc" ;;
         redhat) declare -f apt_in rpm_close fill_redhat redhat_database; echo "${redhat_packages[@]}" "${redhat_lacks[@]}"; redhat_files host provided ;;
         *) declare -f apt_in runtime_in containerd_config "make_$1" "fill_$1"; cat "$lab_home/files/runc" ;;
@@ -40,7 +41,7 @@ node_layers() { if [ "$family" = debian13 ]; then layer debian13; else echo "$(l
 
 need_layer() {
     local folder; folder=$(layer "$1")
-    [ -d "$folder" ] || long "making the nodes' file system ($1)" make_layer "$1" "$folder"
+    [ -d "$folder" ] || long "making the file system layer $1" make_layer "$1" "$folder"
     touch "$folder.used"
 }
 
@@ -63,22 +64,31 @@ discard() {
     rm -rf --one-file-system "$1"
 }
 
+# in_root ROOT COMMAND..: without the caller's locale and temporary directory, which are not there.
+in_root() { outside env -u TMPDIR -u TMP LC_ALL=C.UTF-8 DEBIAN_FRONTEND=noninteractive chroot "$@"; }
+
+# bootstrap SUITE PACKAGE,.. ROOT: by the script of sid, which all releases share: an older debootstrap lacks the names of newer ones.
+# Its own mount namespace leaves nothing mounted after an interruption.
+bootstrap() {
+    outside unshare --mount debootstrap --variant=minbase --merged-usr --keyring="$(debian_keyring)" --include="$2" "$1" "$3" "$(debian_uri)" /usr/share/debootstrap/scripts/sid
+}
+
 make_base() {
     local root=$1
-    debootstrap --variant=minbase --include=$base_packages "$lab_suite" "$root" "$(debian_uri)"
+    bootstrap "$lab_suite" "$base_packages" "$root"
     rm -f "$root"/etc/ssh/ssh_host_* "$root"/var/cache/apt/archives/*.deb "$root"/var/cache/apt/*.bin
     rm -rf "$root"/var/lib/apt/lists/*
     echo "# The lab's nodes have no way to the Internet." >"$root/etc/apt/sources.list"
     rm -f "$root/etc/resolv.conf"; : >"$root/etc/resolv.conf"; : >"$root/etc/fstab"
     local unit
-    for unit in "${base_quiet[@]}"; do systemctl --root="$root" disable "$unit" 2>/dev/null || true; done
-    systemctl --root="$root" mask console-getty.service getty@tty1.service
-    systemctl --root="$root" enable systemd-networkd.service ssh.service
+    for unit in "${base_quiet[@]}"; do in_root "$root" systemctl --root=/ disable "$unit" 2>/dev/null || true; done
+    in_root "$root" systemctl --root=/ mask console-getty.service getty@tty1.service
+    in_root "$root" systemctl --root=/ enable systemd-networkd.service ssh.service
     mkdir -p "$root/etc/systemd/journald.conf.d" "$root/usr/lib/kha-lab"
     printf '[Journal]\nSystemMaxUse=64M\n' >"$root/etc/systemd/journald.conf.d/lab.conf"
     install -m 755 "$lab_home/files/mounts" "$root/usr/lib/kha-lab/mounts"
     install -m 644 "$lab_home/files/kha-lab-mounts.service" "$root/etc/systemd/system/"
-    systemctl --root="$root" enable kha-lab-mounts.service
+    in_root "$root" systemctl --root=/ enable kha-lab-mounts.service
     # ops may do everything without a password, dev after giving it.
     chroot "$root" useradd -m -s /bin/bash ops
     chroot "$root" useradd -m -s /bin/bash -G sudo dev
@@ -103,11 +113,13 @@ over_base() {
 # apt_in PACKAGE.. ROOT
 apt_in() {
     local root=${*: -1} packages=("${@:1:$#-1}")
+    local apt=(apt-get -qq -o APT::Sandbox::User=root -o Acquire::Retries=3 -o Acquire::https::CaInfo=/machine.crt -o Dpkg::Options::=--force-unsafe-io)
     echo "deb $(debian_uri) $lab_suite main" >"$root/etc/apt/sources.list.d/making.list"
     cat /etc/resolv.conf >"$root/etc/resolv.conf"
-    chroot "$root" apt-get -o APT::Sandbox::User=root update -qq
-    DEBIAN_FRONTEND=noninteractive chroot "$root" apt-get install -y -qq --no-install-recommends "${packages[@]}"
-    rm -rf "$root"/etc/apt/sources.list.d/making.list "$root"/var/lib/apt/lists/* "$root"/var/cache/apt/*.bin "$root"/var/cache/apt/archives/*.deb
+    cat /etc/ssl/certs/ca-certificates.crt >"$root/machine.crt" # a company's mirror or proxy has a CA of its own
+    in_root "$root" "${apt[@]}" update
+    in_root "$root" "${apt[@]}" install -y --no-install-recommends "${packages[@]}"
+    rm -rf "$root/machine.crt" "$root"/etc/apt/sources.list.d/making.list "$root"/var/lib/apt/lists/* "$root"/var/cache/apt/*.bin "$root"/var/cache/apt/archives/*.deb
     : >"$root/etc/resolv.conf"
 }
 
@@ -115,7 +127,7 @@ apt_in() {
 runtime_in() {
     local root=${*: -1}
     apt_in "$@"
-    dpkg-divert --root "$root" --local --rename --divert /usr/lib/kha-lab/runc --add /usr/sbin/runc
+    in_root "$root" dpkg-divert --local --rename --divert /usr/lib/kha-lab/runc --add /usr/sbin/runc
     install -m 755 "$lab_home/files/runc" "$root/usr/sbin/runc"
 }
 

@@ -2,26 +2,45 @@
 # Each node gets a cgroup of its own in every hierarchy, so that its systemd, its containers and its kubelet keep to themselves.
 # They are also how the lab knows what belongs to a node: everything in there, and nothing else, is ended with it.
 
-# The hierarchies: one a controller (cgroup v1) or one for all (v2). The lab was built on v1; v2 is written after the manual.
-cgroup_roots() { awk '$3 == "cgroup" || $3 == "cgroup2" { print $2 }' /proc/self/mounts; }
+# The hierarchies: one a controller (cgroup v1) or one for all (v2).
+cgroup_roots() {
+    if is_cgroup_v2; then echo "$cgroup_top" # a VPN client may have mounted a v1 hierarchy beside it
+    else awk '$3 == "cgroup" || $3 == "cgroup2" { print $2 }' /proc/self/mounts; fi
+}
 
-# cgroup_enter NODE: put the calling shell there. Call it in a subshell that becomes the node.
+cgroup_top=/sys/fs/cgroup
+is_cgroup_v2() { [ -e "$cgroup_top/cgroup.controllers" ]; }
+
+# cgroup_enter NODE [LEAF]: put the calling shell there. Call it in a subshell that becomes the node.
+# With v2, a cgroup that has processes cannot delegate controllers. So the lab's shells and the container each get a leaf.
 cgroup_enter() {
-    local root folder
+    local root folder target controller
     for root in $(cgroup_roots); do
-        mkdir -p "$root/$lab_name/$1"
-        for folder in "$root/$lab_name" "$root/$lab_name/$1"; do
-            if [ -e "$folder/cpuset.cpus" ] && [ ! -e "$folder/cgroup.controllers" ]; then
+        target=$root/$lab_name/$1
+        mkdir -p "$target"
+        if is_cgroup_v2; then
+            for folder in "$root" "$root/$lab_name" "$target"; do
+                for controller in $(<"$root/cgroup.controllers"); do
+                    echo "+$controller" 2>/dev/null >>"$folder/cgroup.subtree_control" || true # check_node names those that matter
+                done
+            done
+            target+=/${2:-lab}
+            mkdir -p "$target"
+        elif [[ -e $root/cpuset.cpus && ! -e $root/cgroup.controllers ]]; then
+            for folder in "$root/$lab_name" "$target"; do
                 cat "$root/cpuset.cpus" >"$folder/cpuset.cpus"; cat "$root/cpuset.mems" >"$folder/cpuset.mems"
-            fi
-        done
-        if [ -s "$root/cgroup.controllers" ]; then # v2: hand the controllers down
-            for folder in "$root" "$root/$lab_name"; do
-                sed 's/\([a-z_]\+\)/+\1/g' "$root/cgroup.controllers" >"$folder/cgroup.subtree_control" 2>/dev/null || true
             done
         fi
         cgroup_prefer "$root/$lab_name"
-        echo "$BASHPID" >"$root/$lab_name/$1/cgroup.procs"
+        echo "$BASHPID" >"$target/cgroup.procs"
+    done
+}
+
+# cgroup_restore_controllers 'CONTROLLER..': the top delegates only these again. The kernel keeps one that others have begun to delegate.
+cgroup_restore_controllers() {
+    local controller
+    for controller in $(<"$cgroup_top/cgroup.subtree_control"); do
+        [[ " $1 " = *" $controller "* ]] || echo "-$controller" 2>/dev/null >"$cgroup_top/cgroup.subtree_control" || true
     done
 }
 

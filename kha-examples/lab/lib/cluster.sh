@@ -8,20 +8,22 @@ need_node() {
     local node
     for node; do grep -qx -- "$node" <<<"$(all_nodes)" || fail "there is no node '$node'" "Nodes: $(all_nodes | paste -sd' ')"; done
 }
-need_root() { [ "$(id -u)" = 0 ] || fail "the lab needs root: it makes network namespaces, mounts and cgroups"; }
+need_root() { [ "$(id -u)" = 0 ] || fail "the lab needs root: it makes network namespaces, mounts and cgroups" "Run it with sudo."; }
 
-machine_packages=(systemd-container debootstrap debian-archive-keyring iproute2 openssh-client util-linux mount e2fsprogs procps kmod gcc libc6-dev gpg gpg-agent gpgconf)
+machine_packages=(debootstrap ca-certificates curl xz-utils iproute2 openssh-client util-linux mount e2fsprogs procps kmod gpg gpg-agent gpgconf)
 
 # prepare WHAT RUNTIME: everything that is kept in the cache. Sets $version and $runtime.
 prepare() {
     locked 8 "$lab_cache/lock"
     need "${machine_packages[@]}"
+    adopt_apt_proxy
     if [[ $1 =~ ^v?1\.[0-9]+$ ]]; then kubernetes_of_minor "${1#v}"; else kubernetes_find "$1"; fi
     runtime=$2
     [ -n "$runtime" ] || { if at_least "$version" 1.24; then runtime=containerd; else runtime=docker; fi; }
     [ "$family:$runtime" != debian13:docker ] || fail "hosts with Debian 13 have only containerd" "Take Kubernetes 1.24 or later, or --runtime containerd."
     [ "$family" != redhat ] || need rpm createrepo-c
     need_layer base
+    need_layer tools
     [ "$(node_layer)" != containerd2 ] || need_part sid containerd
     need_layer "$(node_layer)"
     [ -z "$lab_vms" ] || { need qemu-system-x86 fdisk; need_layer vm; }
@@ -37,6 +39,7 @@ cluster_up() {
     [ "$lab_ip" = 4 ] || want+=" lab_ip=$lab_ip"
     [ -z "$lab_vms" ] || want+=" lab_vms=$lab_vms"
     for node in ${lab_vms//,/ }; do need_node "$node"; done
+    ! is_cgroup_v2 || at_least "$version" 1.19 || fail "Kubernetes $version does not support cgroup v2, which this machine has" "Take 1.19 or later."
     if is_up && [ "$(cat "$lab_settings")" != "$want" ]; then
         [ "$replace" = yes ] || fail "another lab is up: $(cat "$lab_settings")" "asked for: $want" "To end it and start the new one: --replace. Or give the new one a name: KHA_LAB_NAME=kha-lab2"
         cluster_down
@@ -44,7 +47,7 @@ cluster_up() {
     mkdir -p "$lab_state"; chmod 700 "$lab_state"
     echo "$want" >"$lab_settings"
     [ -e "$lab_key" ] || ssh-keygen -q -t ed25519 -N '' -C "$lab_name" -f "$lab_key"
-    kernel_keep
+    kernel_prepare
     network_up
     for node in $(all_nodes); do node_make "$node"; done
     write_known_hosts
@@ -57,6 +60,7 @@ cluster_up() {
         together node_boot "${nodes[@]}"
         say "booted in $((SECONDS - began)) s"
     fi
+    for node in $(all_nodes); do check_node "$node"; done
     say "up: $masters masters, $workers workers, Kubernetes $version, $runtime, $family. Next: $0 status; eval \"\$($0 env)\""
 }
 
@@ -78,8 +82,8 @@ cluster_down() {
     done
     cgroup_remove
     [ ! -e "$network_namespace" ] || [ -z "$(ip netns pids "$lab_name")" ] || say "still at work in the lab's network, which goes with them: processes $(ip netns pids "$lab_name" | paste -sd' ')"
-    network_down
     kernel_restore
+    network_down
     rm -rf --one-file-system "$lab_state"
     say "down"
 }
@@ -109,6 +113,11 @@ cluster_status() {
         fi
         printf '%-10s %-15s %-8s %s\n' "$node" "$(address "$node")" "$state" "$memory"
     done
+}
+
+cluster_kubectl() {
+    [ -e "$lab_state/admin.conf" ] || fail "the lab has no cluster yet" "Build one: sudo bin/quickstart"
+    NO_PROXY='*' KUBECONFIG=$lab_state/admin.conf KUBECACHEDIR=$lab_state/kubectl inside "$(version_folder "$version")/node/kubectl" "$@"
 }
 
 cluster_env() {

@@ -15,7 +15,6 @@ delay_node() {
         say "$node is $delay ms away, on every port"
         echo "$(address "$node"):$port"
     else
-        need gcc libc6-dev
         service_start "$name" "$(compiled relay)" "$(address "$node")" "$port" $(((delay + 1) / 2)) "$file"
         for ((tries = 0; tries < 100; tries++)); do [ ! -s "$file" ] || break; sleep 0.05; done
         [ -s "$file" ] || fail "the relay to $node did not start" "See $lab_state/$name.log"

@@ -22,7 +22,6 @@ kubernetes_of_minor() {
     version=$(cached_versions | newest_of "$1")
     [ -z "$version" ] || return 0
     version=$(known_versions | newest_of "$1")
-    need curl
     if [ -n "$version" ] && reachable "$(archive_url "$version")"; then kubernetes_fetch
     elif conda_takes "$1"; then kubernetes_from_conda "$1"
     else
@@ -43,7 +42,6 @@ kubernetes_fetch() {
             "Give a folder with its server programs: --kubernetes FOLDER (kubernetes/server/bin of an unpacked kubernetes-server-linux-amd64.tar.gz)," \
             "or take a version that the lab knows: $(known_versions | paste -sd' '), or with micromamba one that conda-forge has"
     fi
-    need curl
     if ! reason=$(reachable "$url" 2>&1); then
         say "$url is out of reach ($reason)"
         kubernetes_instead
@@ -51,7 +49,7 @@ kubernetes_fetch() {
     fi
     mkdir -p "$lab_cache/download"
     archive=$lab_cache/download/kubernetes-$version.tar.gz
-    long "fetching $url" curl -fsSL --connect-timeout 10 --retry 3 -o "$archive" "$url"
+    long "fetching $url" curl -fsSL --connect-timeout 10 --speed-time 60 --retry 3 --retry-all-errors -o "$archive" "$url"
     if ! digest_matches "$archive" "$digest"; then
         rm -f "$archive"
         fail "$url is not what it should be: its digest is not the one in $lab_digests" "Nothing of it was unpacked. Somebody on the way changed it, or the mirror is wrong."

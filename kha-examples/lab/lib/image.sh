@@ -19,14 +19,15 @@ image_add() {
 }
 
 image_libraries() {
-    local base loader library; base=$(layer base); loader=$base/lib64/ld-linux-x86-64.so.2
+    local libraries loader library found; loader=$(base_loader); libraries=${loader%/*}
     "$loader" --verify "$2" || [ $? = 2 ] || return 0 # a static program needs nothing
-    mkdir -p "$1"/usr/{lib/x86_64-linux-gnu,lib64}
-    cp -Ln "$loader" "$1/usr/lib64/"
-    { LD_TRACE_LOADED_OBJECTS=1 "$loader" --library-path "$base/usr/lib/x86_64-linux-gnu" "$2" 2>/dev/null || true; } |
-        awk '$2 == "=>" && $3 ~ /^\// { print $3 }' | while read -r library; do
-            cp -Ln "$library" "$1/usr/lib/x86_64-linux-gnu/${library##*/}"
-        done
+    mkdir -p "$1/$base_libraries" "$1/usr/lib64"
+    cp "$loader" "$1/usr/lib64/"
+    found=$(LD_TRACE_LOADED_OBJECTS=1 "$loader" --inhibit-cache --library-path "$libraries" "$2" 2>/dev/null || true)
+    # By name, because the loader would also find the machine's libraries.
+    awk '$2 == "=>" && $1 !~ /^\// { print $1 }' <<<"$found" | while read -r library; do
+        [ -e "$1/$base_libraries/$library" ] || cp -L "$libraries/$library" "$1/$base_libraries/"
+    done
 }
 
 # image_base FOLDER PATH..: programs of the nodes' base, at the same path.
@@ -59,15 +60,4 @@ image_pack() {
     tar -C "$work" -cf "$out.new" manifest.json config.json layer.tar
     mv "$out.new" "$out"
     rm -rf "$root" "$work"
-}
-
-# compiled NAME: the program made of files/NAME.c, static, so that it runs in an empty image.
-compiled() {
-    local program; program=$lab_cache/tools/$1-$(digest_of "$lab_home/files/$1.c")
-    if [ ! -x "$program" ]; then
-        mkdir -p "${program%/*}"
-        gcc -static -O2 -Wall -o "$program.new" "$lab_home/files/$1.c"
-        mv "$program.new" "$program"
-    fi
-    echo "$program"
 }

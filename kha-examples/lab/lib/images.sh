@@ -121,6 +121,7 @@ image_iptables() {
     for match in "$1"/usr/lib/x86_64-linux-gnu/xtables/*.so; do image_libraries "$1" "$match"; done
     for name in {iptables,ip6tables}{,-save,-restore}; do ln -s xtables-nft-multi "$1/usr/sbin/$name"; done
     cp "$base/etc/protocols" "$base/etc/services" "$1/etc/"
+    chroot "$1" /usr/sbin/iptables --version # otherwise a broken image would show only when no Service works
 }
 
 # The three containers of kube-dns share one network: each answers on the ports that the others do not.

@@ -4,37 +4,62 @@
 # shellcheck disable=SC2016
 installed() { [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
 
+missing_packages() { local package; for package; do installed "$package" || echo "$package"; done; }
+
 # need PACKAGE..: install those that are missing.
 need() {
-    local package missing=()
-    for package; do installed "$package" || missing+=("$package"); done
+    local missing; mapfile -t missing < <(missing_packages "$@")
     [ ${#missing[@]} = 0 ] || long "installing ${missing[*]}" install_packages "${missing[@]}"
 }
 
+# On Ubuntu, unattended upgrades often hold dpkg's lock, and needrestart would restart the user's services.
 install_packages() {
-    export DEBIAN_FRONTEND=noninteractive
-    if ! outside apt-get install -y -qq --no-install-recommends "$@"; then
-        outside apt-get update -qq
-        outside apt-get install -y -qq --no-install-recommends "$@"
+    local install=(apt-get install -y -qq --no-install-recommends --no-remove -o DPkg::Lock::Timeout=300 "$@")
+    export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
+    if ! outside "${install[@]}"; then
+        outside apt-get update -qq || true # one broken source of the user's need not be in the way
+        outside "${install[@]}"
     fi
 }
 
-# shellcheck disable=SC2016  # $(..) here is apt's own way to name a field
-# debian_uri: the Debian archive that this machine itself uses.
-debian_uri() {
-    local uri
-    uri=$(apt-get indextargets --format '$(REPO_URI) $(CODENAME)' 'Created-By: Packages' 'Origin: Debian' | awk -v suite="$lab_suite" '$2 == suite { print $1; exit }')
-    [ -n "$uri" ] || uri=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' | grep -v security | head -n 1)
-    echo "${uri:-http://deb.debian.org/debian/}"
+# adopt_apt_proxy: sudo drops the proxy's variables, so apt's configuration may be all that names it.
+adopt_apt_proxy() {
+    local http='' https=''
+    eval "$(apt-config shell http Acquire::http::Proxy https Acquire::https::Proxy)"
+    [[ $http != http* ]] || export http_proxy=${http_proxy:-$http}
+    [[ $https != http* ]] || export https_proxy=${https_proxy:-${HTTPS_PROXY:-$https}}
 }
 
-# private_apt SUITE COMMAND..: an apt tool with package lists of its own, for one suite; the machine's own lists stay as they are, and what is installed does not count.
+# debian_uri: the Debian mirror that this machine itself uses, if debootstrap can read it too. Cloud images keep it in a list.
+debian_uri() {
+    local uri
+    # shellcheck disable=SC2016  # apt's own way to name a field
+    for uri in $(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' 'Label: Debian'); do
+        [[ $uri != mirror+file:* ]] || { uri=${uri%/}; uri=$(awk '/^https?:/ { print $1; exit }' "${uri#*:}"); }
+        [[ ! $uri =~ ^https?: ]] || { echo "$uri"; return; }
+    done
+    echo http://deb.debian.org/debian/
+}
+
+# debian_keyring: the base's. For the base itself, Debian 12's release key: Ubuntu 22.04 has no key that still signs Debian.
+debian_keyring() {
+    local keyring; keyring=$(lab_suite=bookworm layer base)/usr/share/keyrings/debian-archive-keyring.gpg
+    if [ ! -e "$keyring" ]; then
+        keyring=$lab_cache/debian-12.gpg
+        grep -v '^[-=]' "$lab_home/files/debian-12.asc" | base64 -d >"$keyring"
+    fi
+    echo "$keyring"
+}
+
+# private_apt SUITE COMMAND..: an apt tool with package lists of its own, for one suite. The machine's lists, packages, pins and hooks do not count.
 private_apt() {
-    local suite=$1 folder=$lab_cache/apt/$1; shift
+    local suite=$1 folder=$lab_cache/apt/$1 source; shift
     mkdir -p "$folder/lists/partial"
-    printf '%s [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s %s main\n' \
-        deb "$(debian_uri)" "$suite" deb-src "$(debian_uri)" "$suite" >"$folder/sources.list"
-    outside "$1" -qq -o Dir::Etc::sourcelist="$folder/sources.list" -o Dir::Etc::sourceparts=- -o Dir::State::lists="$folder/lists" \
+    source="[arch=amd64 target=Packages,Sources signed-by=$(debian_keyring)] $(debian_uri) $suite main"
+    { echo "deb $source"; [ "$suite" != "$lab_suite" ] || echo "deb-src $source"; } >"$folder/sources.list"
+    printf '#clear %s;\n' APT::Update APT::Default-Release >"$folder/apt.conf"
+    outside "$1" -qq -c "$folder/apt.conf" -o Dir::Etc::sourcelist="$folder/sources.list" -o Dir::Etc::sourceparts=- -o Dir::State::lists="$folder/lists" \
+        -o Dir::Etc::preferences=/dev/null -o Dir::Etc::preferencesparts=/dev/null -o Acquire::Retries=3 \
         -o Dir::State::status=/dev/null -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= -o APT::Sandbox::User=root "${@:2}"
 }
 
@@ -65,5 +90,5 @@ fetch_for_base() {
 # need_lists SUITE: package lists not older than a day.
 need_lists() {
     local stamp=$lab_cache/apt/$1/updated
-    if [ -z "$(find "$stamp" -mtime -1 2>/dev/null)" ]; then private_apt "$1" apt-get update && touch "$stamp"; fi
+    if [ -z "$(find "$stamp" -mtime -1 2>/dev/null)" ]; then private_apt "$1" apt-get update --error-on=any; touch "$stamp"; fi
 }

@@ -46,7 +46,7 @@ plug() {
         if ip -n "$lab_name" link set "$cable" master "$lab_bridge" up 2>/dev/null; then return; fi
         sleep 0.1
     done
-    fail "$1 got no network" "See $(node_folder "$1")/console.log"
+    node_failed "$1" "did not start"
 }
 
 # unplug NODE: its cable is gone, at both ends. Else it stays while the kernel still has connections of processes that were killed.

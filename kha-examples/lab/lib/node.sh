@@ -115,6 +115,7 @@ node_start() {
     (
         cgroup_enter "$1"
         exec 8>&- 9>&- </dev/null >>"$(node_folder "$1")/console.log" 2>&1
+        unset KHA_LAB_ERROR_FILE
         exec setsid "$lab_home/lab" run "$1"
     ) &
     disown
@@ -135,10 +136,14 @@ container_run() {
     local node=$1 plain bind=() status=0
     for plain in "${node_plain[@]}"; do bind+=("--bind=$(disk_folder "$node")/plain$plain:$plain"); done
     [ ! -d "/lib/modules/$(uname -r)" ] || bind+=("--bind-ro=/lib/modules/$(uname -r)")
-    inside systemd-nspawn -q -D "$(node_root "$node")" -M "$lab_name-$node" --hostname="$node" \
-        --register=no --keep-unit --network-veth-extra="$(cable "$node"):eth0" --resolv-conf=off --timezone=off --link-journal=no \
-        --capability=all --system-call-filter=@known --bind=/dev/kmsg "${bind[@]}" --boot \
-        SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 || status=$? # without this, Debian 13 does not boot where the machine has cgroups of version 1
+    (
+        cgroup_enter "$node" container
+        apparmor_enter
+        exec_nspawn -q -D "$(node_root "$node")" -M "$lab_name-$node" --hostname="$node" --settings=no \
+            --register=no --keep-unit --network-veth-extra="$(cable "$node"):eth0" --resolv-conf=off --timezone=off --link-journal=no \
+            --capability=all --system-call-filter=@known --bind=/dev/kmsg "${bind[@]}" --boot \
+            SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1 # without this, Debian 13 does not boot where the machine has cgroups of version 1
+    ) || status=$?
     disk_flush "$node" # as a kernel does when it is shut down
     [ $status = 133 ]
 }
@@ -157,20 +162,27 @@ node_reboot() {
 # node_wait NODE: until its SSH server lets the lab in and its container runtime, or its firewall, runs.
 # A test may have broken the runtime, so a later boot only has to end.
 node_wait() {
-    local began=$SECONDS service=$runtime limit=180 connecting=2
+    local began=$SECONDS service=$runtime limit=180 connecting=10
     [ "$family" != redhat ] || service=firewalld
     ! is_vm "$1" || service=multi-user.target limit=900 connecting=30
     [ ! -e "$(node_folder "$1")/used" ] || service+=" multi-user.target"
     until node_ssh "$1" -o ConnectTimeout=$connecting "systemctl is-active --quiet $service" 2>/dev/null </dev/null; do
-        node_runs "$1" || fail "$1 ended while booting" "See $(node_folder "$1")/console.log"
-        [ $((SECONDS - began)) -lt $limit ] || fail "$1 did not come up in $limit s" "See $(node_folder "$1")/console.log and: $0 ssh $1 journalctl -b"
+        node_runs "$1" || node_failed "$1" "ended while booting"
+        [ $((SECONDS - began)) -lt $limit ] || node_failed "$1" "did not come up in $limit s"
         sleep 0.3
     done
 }
 
+# node_failed NODE WHAT
+node_failed() {
+    local log lines; log=$(node_folder "$1")/console.log
+    mapfile -t lines < <(tail -n 3 "$log")
+    fail "$1 $2. The end of $log:" "${lines[@]}"
+}
+
 # node_ssh NODE [OPTION..] [COMMAND]
 node_ssh() {
-    inside ssh -i "$lab_key" -o UserKnownHostsFile="$lab_known_hosts" -o StrictHostKeyChecking=yes -o IdentitiesOnly=yes -o LogLevel=ERROR "root@$(address "$1")" "${@:2}"
+    inside ssh -F /dev/null -i "$lab_key" -o UserKnownHostsFile="$lab_known_hosts" -o StrictHostKeyChecking=yes -o IdentitiesOnly=yes -o LogLevel=ERROR "root@$(address "$1")" "${@:2}"
 }
 
 # node_crash NODE..: power off without a word. The cable goes first, or the kernel would say goodbye for every connection. The disk is next,

@@ -18,7 +18,7 @@ fill_redhat() {
     rm "$1"/usr/lib/python3/dist-packages/dnf-plugins/{local,show_leaves,versionlock,post-transaction-actions}.py # the family has these in other packages
     mv "$1/etc/selinux/default" "$1/etc/selinux/targeted"
     mv "$1/var/lib/selinux/default" "$1/var/lib/selinux/targeted"
-    systemctl --root="$1" enable firewalld.service
+    in_root "$1" systemctl --root=/ enable firewalld.service
     redhat_database "$1"
 }
 

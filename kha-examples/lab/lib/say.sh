@@ -3,8 +3,9 @@
 
 say() { printf 'lab: %s\n' "$*" >&2; }
 
-# fail WHAT [REMEDY]
+# fail WHAT [REMEDY]: the first failure is the cause, and also goes to KHA_LAB_ERROR_FILE, for a caller that hides the progress.
 fail() {
+    [[ -z ${KHA_LAB_ERROR_FILE:-} || -s $KHA_LAB_ERROR_FILE ]] || printf '%s\n' "$@" >"$KHA_LAB_ERROR_FILE"
     say "$1"
     [ $# -lt 2 ] || printf '     %s\n' "${@:2}" >&2
     exit 1
@@ -26,8 +27,8 @@ long() {
     kill "$ticker" 2>/dev/null || true
     wait "$ticker" 2>/dev/null || true
     if [ "$status" != 0 ]; then
-        tail -n 20 "$log" >&2
-        fail "$what: failed after $((SECONDS - began)) s" "All it printed is in $log"
+        tail -n 20 "$log" | head -n -1 >&2
+        fail "$what: failed after $((SECONDS - began)) s" "$(tail -n 1 "$log")" "All it printed is in $log"
     fi
     say "$what: done in $((SECONDS - began)) s"
 }

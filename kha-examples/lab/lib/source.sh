@@ -3,11 +3,11 @@
 # two cores, once. Each step is taken up again where an interrupted run left it.
 
 source_version=1.20.2
-source_go=/usr/lib/go-1.19/bin
 
 kubernetes_from_source() {
     local work=$lab_cache/build/kubernetes-$source_version program
-    need golang-1.19-go golang-github-modern-go-reflect2-dev dpkg-dev
+    local source_go=$work/tools/usr/lib/go-1.19/bin # Debian 12's, which other systems lack
+    need_layer base
     mkdir -p "$work"
     [ -e "$work/unpacked" ] || long "fetching the source of Kubernetes $source_version from Debian $lab_suite" source_fetch "$work"
     [ -e "$work/generated" ] || long "generating the one file that the source lacks" source_generate "$work"
@@ -21,19 +21,25 @@ kubernetes_from_source() {
 
 source_fetch() {
     local work=$1 tree=$1/go/src/k8s.io/kubernetes
-    rm -rf "$work/go"; mkdir -p "${tree%/*}"
-    need_lists "$lab_suite"
-    ( cd "$work" && private_apt "$lab_suite" apt-get source --download-only kubernetes && dpkg-source -x kubernetes_*.dsc "$tree" && rm -f kubernetes_* )
+    rm -rf "$work"/{go,tools}; mkdir -p "${tree%/*}"
+    over_base "$work/tools" source_unpack
+    mv "$work/tools/kubernetes" "$tree"
     # The vendored reflect2 crashes in programs built by Go 1.18 or later; Debian's does not.
     rm -rf "$tree/vendor/github.com/modern-go/reflect2"
-    cp -rL /usr/share/gocode/src/github.com/modern-go/reflect2 "$tree/vendor/github.com/modern-go/"
+    cp -rL "$work/tools/usr/share/gocode/src/github.com/modern-go/reflect2" "$tree/vendor/github.com/modern-go/"
     touch "$work/unpacked"
+}
+
+source_unpack() { # ROOT
+    apt_in golang-1.19-go golang-github-modern-go-reflect2-dev dpkg-dev "$1"
+    need_lists "$lab_suite"
+    ( cd "$1" && private_apt "$lab_suite" apt-get source --download-only kubernetes && in_root "$1" dpkg-source -x kubernetes_*.dsc /kubernetes )
 }
 
 # source_go_in WORK ARGUMENT..: Go in the source tree, as before there were modules, and leaving the machine some room.
 source_go_in() {
     cd "$1/go/src/k8s.io/kubernetes"
-    env -u GOFLAGS -u GOROOT PATH="$source_go:$PATH" GOPATH="$1/go" GO111MODULE=off GOCACHE="$1/cache" CGO_ENABLED=0 nice -n 10 go "${@:2}"
+    env -u GOFLAGS GOROOT="${source_go%/bin}" PATH="$source_go:$PATH" GOPATH="$1/go" GO111MODULE=off GOCACHE="$1/cache" CGO_ENABLED=0 nice -n 10 go "${@:2}"
 }
 
 # kube-apiserver needs the OpenAPI definitions of every package that is marked for them.
@@ -43,7 +49,7 @@ source_generate() {
     cd "$work/go/src/k8s.io/kubernetes"
     packages=$(grep -rl --include='*.go' '+k8s:openapi-gen=' cmd pkg plugin staging/src/k8s.io | xargs -n 1 dirname | sort -u |
         sed 's#^staging/src/#vendor/#' | grep -vE '_examples|sample-apiserver|/testdata' | sed 's#^#k8s.io/kubernetes/#' | paste -sd,)
-    env -u GOFLAGS -u GOROOT PATH="$source_go:$PATH" GOPATH="$work/go" GO111MODULE=off GOCACHE="$work/cache" nice -n 10 \
+    env -u GOFLAGS GOROOT="${source_go%/bin}" PATH="$source_go:$PATH" GOPATH="$work/go" GO111MODULE=off GOCACHE="$work/cache" nice -n 10 \
         "$work/openapi-gen" -O zz_generated.openapi --go-header-file hack/boilerplate/boilerplate.generatego.txt \
         -i "$packages" -p k8s.io/kubernetes/pkg/generated/openapi -r "$work/violations"
     touch "$work/generated"

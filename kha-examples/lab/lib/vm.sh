@@ -10,17 +10,15 @@ vm_root_offset=$((1 << 20))
 # make_vm FOLDER: disk.img, vmlinuz and initrd.img.
 make_vm() {
     local root=$1/root swap=5a5a5a5a-0000-4000-8000-000000000002
-    debootstrap --variant=minbase --include=$vm_packages trixie "$root" "$(debian_uri)"
+    bootstrap trixie "$vm_packages" "$root"
     mkdir -p "$root/etc/initramfs-tools/conf.d"
     printf 'MODULES=list\nRESUME=none\nCOMPRESSLEVEL=1\n' >"$root/etc/initramfs-tools/conf.d/lab"
     echo virtio_blk >"$root/etc/initramfs-tools/modules"
-    rm -f "$root/etc/resolv.conf"
-    DEBIAN_FRONTEND=noninteractive lab_suite=trixie apt_in -o Dpkg::Options::=--force-confold initramfs-tools linux-image-cloud-amd64 "$root"
-    ln -sf ../run/systemd/resolve/stub-resolv.conf "$root/etc/resolv.conf"
+    apt_in_vm -o Dpkg::Options::=--force-confold initramfs-tools linux-image-cloud-amd64 "$root"
     echo "# The lab's nodes have no way to the Internet." >"$root/etc/apt/sources.list"
     printf '/dev/vda1 / ext4 errors=remount-ro 0 1\nUUID=%s none swap sw 0 0\n' $swap >"$root/etc/fstab"
-    systemctl --root="$root" enable systemd-networkd.service
-    systemctl --root="$root" mask apt-daily.timer apt-daily-upgrade.timer e2scrub_all.timer fstrim.timer
+    in_root "$root" systemctl --root=/ enable systemd-networkd.service
+    in_root "$root" systemctl --root=/ mask apt-daily.timer apt-daily-upgrade.timer e2scrub_all.timer fstrim.timer
     cp "$root"/boot/vmlinuz-* "$1/vmlinuz"; cp "$root"/boot/initrd.img-* "$1/initrd.img"
 
     truncate -s 21G "$1/disk.img"
@@ -58,27 +56,36 @@ vm_run() {
     [[ $(grep -a 'reboot: ' "$(node_folder "$1")/console.log" | tail -n 1) = *Restarting* ]] # qemu ends with 0 in both cases
 }
 
-# vm_selinux NODE: NetworkManager takes its link over, and SELinux is enforced in AppArmor's place, with Debian's policy.
-vm_selinux() {
+# vm_change NODE WHAT COMMAND..: switches it off, and runs COMMAND with the path of its mounted disk.
+vm_change() {
     local root; root=$(node_folder "$1")/disk-at-rest
-    is_vm "$1" || fail "$1 is a container, which shares the machine's kernel" "Make it a virtual machine: KHA_LAB_VMS=$1 $0 up --replace"
     ! node_runs "$1" || node_ssh "$1" sync
     node_crash "$1"
     mkdir -p "$root"
     mount -o loop,offset=$vm_root_offset "$(disk_file "$1")" "$root"
     # shellcheck disable=SC2064 # the variable is gone by then
-    (trap "umount '$root'" EXIT; long "installing NetworkManager and SELinux" fill_selinux "$1" "$root")
+    (trap "umount '$root'" EXIT; long "${@:2}" "$root")
+}
+
+# apt_in_vm PACKAGE.. ROOT
+apt_in_vm() {
+    rm -f "${*: -1}/etc/resolv.conf"
+    lab_suite=trixie apt_in "$@"
+    ln -sf ../run/systemd/resolve/stub-resolv.conf "${*: -1}/etc/resolv.conf"
+}
+
+# vm_selinux NODE: NetworkManager takes its link over, and SELinux is enforced in AppArmor's place, with Debian's policy.
+vm_selinux() {
+    is_vm "$1" || fail "$1 is a container, which shares the machine's kernel" "Make it a virtual machine: KHA_LAB_VMS=$1 $0 up --replace"
+    vm_change "$1" "installing NetworkManager and SELinux" fill_selinux "$1"
     echo security=selinux >"$(node_folder "$1")/kernel-options"
     together node_boot "$1"
 }
 
 fill_selinux() { # NODE ROOT
     local root=$2
-    chroot() { outside chroot "$@"; } # a test calls from the lab's network, which has no way to Debian
-    rm -f "$root/etc/resolv.conf"
-    lab_suite=trixie apt_in network-manager selinux-policy-default policycoreutils "$root"
-    ln -sf ../run/systemd/resolve/stub-resolv.conf "$root/etc/resolv.conf"
-    systemctl --root="$root" mask systemd-networkd.{service,socket} systemd-networkd-wait-online.service
+    apt_in_vm network-manager selinux-policy-default policycoreutils "$root"
+    in_root "$root" systemctl --root=/ mask systemd-networkd.{service,socket} systemd-networkd-wait-online.service
     install -m 600 /dev/stdin "$root/etc/NetworkManager/system-connections/eth0.nmconnection" <<END
 [connection]
 id=eth0
