@@ -145,7 +145,7 @@
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireMavenVersion><version>[3.6.3,)</version></requireMavenVersion> <!-- Ubuntu 22.04 -->
                 <requireJavaVersion><version>[17,)</version></requireJavaVersion>
                 <dependencyConvergence/>
                 <bannedDependencies>

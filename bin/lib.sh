@@ -10,25 +10,43 @@ more_releases="install micromamba, with which the lab takes releases from conda-
 say() { printf '\n== %s\n' "$*"; }
 die() { printf 'kha: %s\n' "$*" >&2; exit 1; }
 
-# Runs a command with its output in a log, and a line that tells how long it takes; shows the log's end when it fails.
-quietly() { # WHAT LOG COMMAND..
-  local what=$1 log=$2 begun=$SECONDS status=0
+# Runs a command with its output appended to a log, and a line that tells how long it takes. In the foreground, so that Ctrl-C reaches it.
+timed() { # WHAT LOG COMMAND..
+  local what=$1 log=$2 begun=$SECONDS status=0 ticker='' failed=''
   shift 2
-  "$@" >"$log" 2>&1 &
-  local pid=$!
-  while kill -0 "$pid" 2>/dev/null; do
-    [ -t 1 ] && printf '\r%s ... %d s ' "$what" $((SECONDS - begun))
-    sleep 1
-  done
-  wait "$pid" || status=$?
-  [ -t 1 ] && printf '\r'
-  printf '%s: %d s\n' "$what" $((SECONDS - begun))
-  [ "$status" = 0 ] || { tail -40 "$log" >&2; die "$what failed; all of it is in $log"; }
+  printf '%s: ' "$what"
+  if [ -t 1 ]; then
+    while sleep 1 && kill -0 $$ 2>/dev/null; do printf '\r%s: %d s' "$what" $((SECONDS - begun)); done &
+    ticker=$!
+    disown
+  fi
+  "$@" >>"$log" 2>&1 </dev/null || status=$? failed='failed after '
+  [ -z "$ticker" ] || { kill "$ticker" 2>/dev/null || true; printf '\r%s: ' "$what"; }
+  printf '%s%d s\n' "$failed" $((SECONDS - begun))
+  return $status
+}
+
+# The same with a new log, whose end is shown when the command fails.
+quietly() { # WHAT LOG COMMAND..
+  : >"$2"
+  timed "$@" || { tail -40 "$2" >&2; die "$1 failed; all of it is in $2"; }
 }
 
 have_java() {
-  command -v javac >/dev/null || die "no JDK found: install one of version 17 or later (Debian: apt-get install openjdk-17-jdk-headless)"
-  command -v mvn >/dev/null || die "no Maven found: install version 3.8 or later (Debian: apt-get install maven)"
+  local version hint=''
+  [ -z "${SUDO_USER:-}" ] || hint=". If sudo hides yours, run: sudo env \"PATH=\$PATH\" $0"
+  version=$(java -fullversion 2>&1 | sed -n 's/.*version "\([0-9]*\).*/\1/p') || true
+  if ! command -v javac >/dev/null || [ "${version:-0}" -lt 17 ]; then
+    die "no JDK of version 17 or later found: install one (Debian and Ubuntu: default-jdk-headless; Ubuntu 22.04: openjdk-17-jdk-headless)$hint"
+  fi
+  command -v mvn >/dev/null || die "no Maven found: install it (Debian and Ubuntu: apt-get install maven)$hint"
+}
+
+# Under sudo, what is written to a user's clone has to stay theirs.
+in_users_clone() { [[ $EUID = 0 && ${SUDO_USER:-root} != root && -n $(find "$root/." -maxdepth 0 -user "$SUDO_USER") ]]; }
+
+as_user() { # COMMAND..
+  if in_users_clone; then sudo -H -u "$SUDO_USER" env "PATH=$PATH" ${JAVA_HOME:+"JAVA_HOME=$JAVA_HOME"} "MAVEN_OPTS=${MAVEN_OPTS:-}" "$@"; else "$@"; fi
 }
 
 missing_packages() { # PACKAGE..
@@ -38,8 +56,8 @@ missing_packages() { # PACKAGE..
 
 # Installs those of Debian's packages that are missing. No service starts by that, unless the machine has a policy of its own.
 install_packages() (
-  local missing policy=/usr/sbin/policy-rc.d
-  mapfile -t missing < <(missing_packages "$@")
+  local package missing=() policy=/usr/sbin/policy-rc.d
+  for package in $(missing_packages "$@"); do missing+=("$package"); done
   [ ${#missing[@]} -gt 0 ] || return 0
   if [ ! -e $policy ]; then
     trap 'rm -f /usr/sbin/policy-rc.d' EXIT
@@ -56,7 +74,10 @@ build() { # [tests]
   have_java
   local kinds=(main) skip=-Dmaven.test.skip
   [ -z "${1:-}" ] || kinds=(main tests) skip=-DskipTests
-  if changed "${kinds[-1]}"; then
+  if in_users_clone; then
+    # shellcheck disable=SC2016 # for the user's shell
+    as_user bash -euc '. "$0"; build "$1"' "$root/bin/lib.sh" "${1:-}"
+  elif changed "${1:-main}"; then
     build_begins
     quietly "building kha" "$root/target/build.log" mvn -B -f "$root/pom.xml" "$skip" "$no_commit" -Dkha.jar.skip package
     build_ended "${kinds[@]}"
@@ -111,9 +132,9 @@ at_least() { [ "$(printf '%s\n' "$2" "$1" | sort -V | head -n 1)" = "$2" ]; } # 
 
 # Says why the lab cannot run here; says nothing when it can.
 no_lab() {
-  [ "$(id -u)" = 0 ] || { echo "it needs root"; return; }
   command -v apt-get >/dev/null || { echo "it needs Debian or Ubuntu"; return; }
   [ "$(uname -m)" = x86_64 ] || { echo "it is made for x86_64"; return; }
+  [ "$(id -u)" = 0 ] || echo "it needs root: use sudo"
 }
 
 java_run() { java -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -cp "$classpath" "$@"; }
