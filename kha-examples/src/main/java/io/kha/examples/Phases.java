@@ -18,8 +18,7 @@ final class Phases implements Consumer<Event> {
     private record Phase(String title, List<String> lastSteps) {}
 
     private static final List<Phase> ALL = List.of(
-            new Phase("installing binaries, images and certificates", List.of("etcd/program")),
-            new Phase("starting etcd", List.of("etcd/healthy")),
+            new Phase("installing binaries, images, certificates and etcd", List.of("etcd/healthy")),
             new Phase("starting the virtual IP and the first master", List.of("kubeadm/init")),
             new Phase("joining the other nodes", List.of("kubeadm/join-control-plane", "kubeadm/join")),
             new Phase("waiting for nodes and pods", List.of("nodes/ready", "dns/ready", "control-plane/ready")));
