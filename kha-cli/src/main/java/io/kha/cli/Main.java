@@ -5,6 +5,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Messages;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
@@ -151,7 +152,7 @@ public final class Main {
 
     /** A shell leaves the ~ of {@code --file=~/prod.yaml} as it is. */
     static Path path(String typed) {
-        return typed.startsWith("~/") ? Path.of(System.getProperty("user.home"), typed.substring(2)) : Path.of(typed);
+        return typed.startsWith("~/") || typed.startsWith("~" + File.separator) ? Path.of(System.getProperty("user.home"), typed.substring(2)) : Path.of(typed);
     }
 
     /** picocli's own code for this is 2, which here means changes. */
