@@ -1,6 +1,8 @@
 package io.kha.internal.definition;
 
 import io.kha.internal.util.Home;
+import io.kha.internal.util.LocalPaths;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -15,8 +17,8 @@ public final class Environment {
 
     /** The reverse of {@link #expanded}. */
     static String abbreviated(String path) {
-        var home = Home.directory() + "/";
-        return home.length() > 1 && path.startsWith(home) ? "~/" + path.substring(home.length()) : path;
+        var home = Home.directory() + File.separator;
+        return home.length() > 1 && path.startsWith(home) ? "~/" + LocalPaths.withSlashes(path.substring(home.length())) : path;
     }
 
     /** The name of the JVM's user. */
