@@ -85,17 +85,20 @@ class CancelledApplyTest extends WithSshd {
         transport = host -> ssh.connect(sshd.host());
     }
 
+    private Ssh impatient(Ssh ssh, int port) throws Exception {
+        return ssh.key(folder.resolve("user"))
+                .knownHosts(sshd.knownHosts("[127.0.0.1]:" + port + " {host_ed25519}"))
+                .keepAlive(Duration.ofSeconds(1))
+                .connectTimeout(Duration.ofSeconds(3))
+                .connectAttempts(1);
+    }
+
     private void connectAt(int port, boolean openSsh) throws Exception {
         var known = sshd.knownHosts("[127.0.0.1]:" + port + " {host_ed25519}");
         var client = ("ssh -F none -o BatchMode=yes -o IdentityAgent=none -o ServerAliveInterval=1 -o ConnectTimeout=3"
                         + " -o UserKnownHostsFile=%s -i %s/user -p %s %s")
                 .formatted(known, folder, port, Sshd.ADDRESS);
-        var ssh = Ssh.as(Sshd.ME)
-                .key(folder.resolve("user"))
-                .knownHosts(known)
-                .keepAlive(Duration.ofSeconds(1))
-                .connectTimeout(Duration.ofSeconds(3))
-                .connectAttempts(1);
+        var ssh = impatient(Ssh.as(Sshd.ME), port);
         transport = openSsh
                 ? CommandTransport.ofLine(host -> List.of(client.split(" ")))
                 : host -> ssh.connect(sshd.host().port(port));
@@ -234,16 +237,31 @@ class CancelledApplyTest extends WithSshd {
     void a_detached_command_is_joined_after_an_outage(boolean openSsh, Relay.State outage) throws Exception {
         try (var relay = new Relay(sshd.port)) {
             connectAt(relay.port(), openSsh);
-            var run = begun(sh("drain", WORK));
-            relay.set(outage);
-            awaitEvent(run, "waiting up to 120 s for a connection");
-            Thread.sleep(2000);
-            events.clear();
-            relay.set(Relay.State.UP);
-            awaitEvent(run, "reconnected");
-            awaitEvent(run, "echo began");
-            Thread.sleep(1000);
-            finish(run, "began", "ended");
+            joinAfter(relay, outage);
+        }
+    }
+
+    private void joinAfter(Relay relay, Relay.State outage) throws Exception {
+        var run = begun(sh("drain", WORK));
+        relay.set(outage);
+        awaitEvent(run, "waiting up to 120 s for a connection");
+        Thread.sleep(2000);
+        events.clear();
+        relay.set(Relay.State.UP);
+        awaitEvent(run, "reconnected");
+        awaitEvent(run, "echo began");
+        Thread.sleep(1000);
+        finish(run, "began", "ended");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RESETTING", "SILENT"})
+    void the_systems_ssh_logs_in_again_after_an_outage(Relay.State outage) throws Exception {
+        try (var relay = new Relay(sshd.port);
+                var ssh = impatient(Ssh.system(), relay.port())
+                        .config(Files.writeString(folder.resolve("config"), "IdentityAgent none\n"))) {
+            transport = host -> ssh.connect(sshd.host().port(relay.port()));
+            joinAfter(relay, outage);
         }
     }
 
