@@ -98,16 +98,12 @@ make_base() {
 
 # over_base FOLDER COMMAND..: run COMMAND with the path of a file system whose changes against the base end up in FOLDER.
 over_base() {
-    local upper=$1 work=$1.work root=$1.root status; shift
+    local upper=$1 work=$1.work root=$1.root; shift
     discard "$root"; discard "$work"
     mkdir -p "$upper" "$work" "$root"
     mount -t overlay overlay -o "lowerdir=$(layer base),upperdir=$upper,workdir=$work" "$root"
-    set +e
-    ( set -e; "$@" "$root" )
-    status=$?
-    set -e
-    umount "$root"; rm -rf "$work" "$root"
-    return $status
+    # shellcheck disable=SC2064 # a command may have variables of these names
+    ( trap "discard ${root@Q}; discard ${work@Q}" EXIT; "$@" "$root" )
 }
 
 # apt_in PACKAGE.. ROOT

@@ -51,9 +51,10 @@ check_cache() {
 check_capacity() {
     local memory needed=$((1024 + masters * 1280 + workers * 512)) cache=4096 state=$(((masters + workers) * 1536))
     [ "$(nproc)" -ge 2 ] || echo "It has one CPU core, and the cluster needs two."
-    ! is_up || return 0 # the lab has taken its share already
+    [ ! -e "$network_namespace" ] || return 0 # the lab has taken its share already
     memory=$(awk '$1 == "MemAvailable:" { print int($2 / 1024) }' /proc/meminfo)
     [ "$memory" -ge $needed ] || echo "It has $memory MiB of free memory, and the cluster needs $needed MiB."
+    ! is_up || return 0 # its disks are there
     [ -z "$(cached_versions)" ] || cache=0
     if [ "$(stat -Lc %d "$(existing "$lab_cache")")" = "$(stat -Lc %d "$(existing "$lab_state")")" ]; then check_space "$lab_state" $((cache + state))
     else check_space "$lab_cache" $cache; check_space "$lab_state" $state; fi

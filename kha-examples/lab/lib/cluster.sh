@@ -2,7 +2,12 @@
 # The lab as a whole: up, down, and what it tells about itself.
 
 is_up() { [ -e "$lab_settings" ]; }
-need_up() { need_root; is_up || fail "no lab is up" "Start one: $0 up"; . "$lab_settings"; }
+need_up() {
+    need_root
+    is_up || fail "no lab is up" "Start one: $0 up"
+    [ -e "$network_namespace" ] || fail "the lab is stopped, as after a reboot" "Start it as you did before, or remove it: $0 down"
+    . "$lab_settings"
+}
 all_nodes() { names master "$masters"; names worker "$workers"; }
 need_node() {
     local node

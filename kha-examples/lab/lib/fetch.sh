@@ -12,7 +12,7 @@ cached_versions() {
 }
 
 archive_url() { echo "$lab_mirror/v$1/kubernetes-server-linux-amd64.tar.gz"; }
-reachable() { curl -fsSL --head --connect-timeout 10 --max-time 30 -o /dev/null "$1"; }
+reachable() { curl -fsSL --head --connect-timeout 10 --max-time 30 --retry 1 -o /dev/null "$1" 2>&1 | tail -n 1 >&2; }
 
 # newest_of MINOR: of the versions on standard input; nothing if none is of it.
 newest_of() { awk -v minor="$1." 'index($0, minor) == 1' | sort -V | tail -n 1; }
@@ -42,6 +42,8 @@ kubernetes_fetch() {
             "Give a folder with its server programs: --kubernetes FOLDER (kubernetes/server/bin of an unpacked kubernetes-server-linux-amd64.tar.gz)," \
             "or take a version that the lab knows: $(known_versions | paste -sd' '), or with micromamba one that conda-forge has"
     fi
+    # apt takes its HTTP proxy for HTTPS too, but a mere package cache cannot serve that.
+    [[ -z ${http_proxy:-} || -n ${https_proxy:-}${HTTPS_PROXY:-} ]] || ! https_proxy=$http_proxy reachable "$url" 2>/dev/null || export https_proxy=$http_proxy
     if ! reason=$(reachable "$url" 2>&1); then
         say "$url is out of reach ($reason)"
         kubernetes_instead

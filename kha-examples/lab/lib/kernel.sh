@@ -31,14 +31,24 @@ apparmor_enter() {
     [ ! -d "$apparmor_namespaces/$lab_name" ] || printf 'changeprofile :%s:unconfined' "$lab_name" >"/proc/$BASHPID/attr/apparmor/current"
 }
 
+# Whether something has begun to use br_netfilter: on the machine, or in containers with bridges of their own, such as k3d's.
+others_filter_bridges() {
+    local process
+    [[ $(outside sysctl -n "${bridge_settings[@]}") != *1* ]] || return 0
+    for process in $(lsns --type net --noheadings --output PID); do
+        [ ! "/proc/$process/ns/net" -ef "$network_namespace" ] || continue
+        ! nsenter --target "$process" --net sh -c "sysctl -n ${bridge_settings[0]} | grep -q 1 && ip link show type bridge | grep -q ." 2>/dev/null || return 0
+    done
+    return 1
+}
+
 kernel_restore() {
     [ ! -d "$apparmor_namespaces/$lab_name" ] || rmdir "$apparmor_namespaces/$lab_name"
     rm -f "$kernel_kept/labs/$lab_name"
     [ -z "$(ls $kernel_kept/labs 2>/dev/null)" ] || return 0
     [ ! -e $kernel_kept/values ] || sysctl -q -p $kernel_kept/values || say "some of the kernel's settings could not be restored"
     [ ! -e $kernel_kept/controllers ] || cgroup_restore_controllers "$(<$kernel_kept/controllers)"
-    # If a setting is on, another program has begun to use the module.
-    if [[ -e $kernel_kept/br_netfilter && -d /proc/sys/net/bridge && $(outside sysctl -n "${bridge_settings[@]}") != *1* ]]; then
+    if [[ -e $kernel_kept/br_netfilter && -d /proc/sys/net/bridge ]] && ! others_filter_bridges; then
         rmmod br_netfilter || say "the kernel module br_netfilter stays loaded, but is switched off"
     fi
     rm -rf $kernel_kept

@@ -77,6 +77,9 @@ make_node_files() {
     ln "$(kubectl_for "$1")" "$new/kubectl"
     cp -a "$(part "$suite" containernetworking-plugins)/usr/lib/cni/." "$new/cni/"
     cp "$(part "$suite" etcd-server)/usr/bin/etcd" "$(part "$suite" etcd-client)/usr/bin/etcdctl" "$new/"
+    for program in etcd etcdctl cni/bridge; do # sid's may come to need a newer libc than the nodes have
+        ! "$(base_loader)" --verify "$new/$program" || "$(base_loader)" --library-path "$(layer base)/$base_libraries" --list "$new/$program"
+    done
     install -m 755 "$lab_home/files/crictl" "$new/crictl"
     for program in "$extras"/*; do
         case ${program##*/} in

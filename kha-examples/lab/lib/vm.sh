@@ -23,7 +23,7 @@ make_vm() {
 
     truncate -s 21G "$1/disk.img"
     printf 'label: gpt\nstart=1MiB, size=20GiB, type=linux\nsize=256MiB, type=swap\n' | sfdisk -q "$1/disk.img"
-    mkfs.ext4 -q -E offset=$vm_root_offset,assume_storage_prezeroed=1 -d "$root" "$1/disk.img" 20G
+    mkfs.ext4 -q -E offset=$vm_root_offset,lazy_itable_init=0,lazy_journal_init=1 -d "$root" "$1/disk.img" 20G
     truncate -s 256M "$1/swap.img"; chmod 600 "$1/swap.img"; mkswap -q -U $swap "$1/swap.img"
     dd if="$1/swap.img" of="$1/disk.img" bs=1M seek=$((20 * 1024 + 1)) count=1 conv=notrunc status=none
     rm -rf --one-file-system "$root" "$1/swap.img"
