@@ -8,6 +8,7 @@ import io.kha.transport.TransportException.Kind;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -33,6 +34,19 @@ final class Login {
         this.settings = settings;
         this.host = host;
         this.background = background;
+    }
+
+    /** Reports unusable keys before a host is contacted. With an agent, the file of the public half is enough. */
+    static void requireKeys(Settings settings, Host host) {
+        try {
+            for (LoginKey key : settings.agent == null ? settings.keys : List.<LoginKey>of()) {
+                if (key.required()) {
+                    KeyFile.text(key, settings.passphrase, settings.wording);
+                }
+            }
+        } catch (KeyFile.UnusableException e) {
+            throw new TransportException(Kind.AUTHENTICATION, host.name(), String.valueOf(e.getMessage()));
+        }
     }
 
     /**

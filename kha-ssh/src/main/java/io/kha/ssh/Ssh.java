@@ -445,7 +445,7 @@ public final class Ssh implements Transport {
     /** Connects and logs in, as often as it may be tried. */
     private SshShell reach(Host host, Optional<String> dnsName) throws InterruptedException {
         var reached = settings.reached(host, dnsName);
-        requireKeys(host);
+        Login.requireKeys(settings, host);
         SharedConnection jump = settings.jump;
         var onTheWay = new AtomicBoolean(); // what was tried there as often as it may be is not tried again
         return Attempts.of(settings, host, () -> !onTheWay.get(), () -> {
@@ -455,19 +455,6 @@ public final class Ssh implements Transport {
             onTheWay.set(false);
             return dial.connect(way);
         });
-    }
-
-    /** Reports unusable keys before a host is contacted. With an agent, the file of the public half is enough. */
-    private void requireKeys(Host host) {
-        try {
-            for (LoginKey key : settings.agent == null ? settings.keys : List.<LoginKey>of()) {
-                if (key.required()) {
-                    KeyFile.text(key, settings.passphrase, settings.wording);
-                }
-            }
-        } catch (KeyFile.UnusableException e) {
-            throw new TransportException(Kind.AUTHENTICATION, host.name(), String.valueOf(e.getMessage()));
-        }
     }
 
     /** Ends the ssh processes of {@link #system()}, as soon as no connection needs them. */
