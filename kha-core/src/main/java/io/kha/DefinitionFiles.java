@@ -32,7 +32,11 @@ public final class DefinitionFiles {
     private final Wording wording;
     private final @Nullable DownloadEnvironment environment;
 
-    private DefinitionFiles(List<Path> files, Optional<Function<String, Secret>> secrets, Wording wording, @Nullable DownloadEnvironment environment) {
+    private DefinitionFiles(
+            List<Path> files,
+            Optional<Function<String, Secret>> secrets,
+            Wording wording,
+            @Nullable DownloadEnvironment environment) {
         this.files = files;
         this.secrets = secrets;
         this.wording = wording;
@@ -59,7 +63,8 @@ public final class DefinitionFiles {
 
     /** Sets {@link Cluster.Builder#downloadEnvironment}, also for the manifests that are downloaded while the files are read. */
     public DefinitionFiles downloadEnvironment(Map<String, String> variables) {
-        return new DefinitionFiles(files, secrets, wording, new DownloadEnvironment(Given.strings("variables", variables)));
+        return new DefinitionFiles(
+                files, secrets, wording, new DownloadEnvironment(Given.strings("variables", variables)));
     }
 
     /** Reads the cluster. */

@@ -21,7 +21,8 @@ final class Login {
     @Option(
             names = {"-u", "--user"},
             paramLabel = "NAME",
-            description = "The SSH user. Users other than root need sudo. Default: root, or with --system-ssh the one that ssh chooses.")
+            description =
+                    "The SSH user. Users other than root need sudo. Default: root, or with --system-ssh the one that ssh chooses.")
     private @Nullable String user;
 
     @Option(
@@ -77,7 +78,10 @@ final class Login {
     Ssh ssh(Map<String, String> environment) {
         boolean builtIn = !usesSystemSsh(environment);
         var agent = value(environment, "SSH_AUTH_SOCK").filter(any -> builtIn).map(Path::of);
-        var ssh = (builtIn ? Ssh.as("root") : Ssh.system()).wording(Wording.COMMAND).sudo().usualKeys();
+        var ssh = (builtIn ? Ssh.as("root") : Ssh.system())
+                .wording(Wording.COMMAND)
+                .sudo()
+                .usualKeys();
         for (var key : keys) {
             ssh = ssh.key(key);
         }

@@ -152,7 +152,9 @@ public final class Main {
 
     /** A shell leaves the ~ of {@code --file=~/prod.yaml} as it is. */
     static Path path(String typed) {
-        return typed.startsWith("~/") || typed.startsWith("~" + File.separator) ? Path.of(System.getProperty("user.home"), typed.substring(2)) : Path.of(typed);
+        return typed.startsWith("~/") || typed.startsWith("~" + File.separator)
+                ? Path.of(System.getProperty("user.home"), typed.substring(2))
+                : Path.of(typed);
     }
 
     /** picocli's own code for this is 2, which here means changes. */

@@ -69,7 +69,9 @@ abstract class Subcommand implements Callable<Integer> {
                                 + " To list the cluster's last applies, run `kha history MASTER`");
             }
         }
-        return DefinitionFiles.of(files).wording(Wording.COMMAND).downloadEnvironment(terminal().environment());
+        return DefinitionFiles.of(files)
+                .wording(Wording.COMMAND)
+                .downloadEnvironment(terminal().environment());
     }
 
     static List<Diagnostic> coded(ErrorCode code, List<Problem> warnings) {

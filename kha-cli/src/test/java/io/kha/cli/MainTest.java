@@ -732,8 +732,11 @@ class MainTest {
         kha(1, "validate").says("--system-ssh");
         kha(1, "validate --system-ssh").says("can run programs", "--ssh-config");
         kha(0, "validate --system-ssh --ssh-config ./proxied");
-        assertEquals("the system's ssh", new Login().ssh(Map.of("KHA_SYSTEM_SSH", "1")).toString());
-        assertEquals("ssh as root", new Login().ssh(Map.of("KHA_SYSTEM_SSH", "0")).toString());
+        assertEquals(
+                "the system's ssh",
+                new Login().ssh(Map.of("KHA_SYSTEM_SSH", "1")).toString());
+        assertEquals(
+                "ssh as root", new Login().ssh(Map.of("KHA_SYSTEM_SSH", "0")).toString());
     }
 
     @Test

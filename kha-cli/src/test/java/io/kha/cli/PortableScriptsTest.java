@@ -41,7 +41,9 @@ class PortableScriptsTest {
     private static List<String> unportable(String script) {
         return script.lines()
                 .map(line -> line.replaceFirst("(^|\\s)#.*", ""))
-                .filter(line -> RULES.stream().anyMatch(rule -> Pattern.compile(rule[0]).matcher(line).find())
+                .filter(line -> RULES.stream()
+                                .anyMatch(rule ->
+                                        Pattern.compile(rule[0]).matcher(line).find())
                         || expandsEmptyArray(line, script))
                 .toList();
     }

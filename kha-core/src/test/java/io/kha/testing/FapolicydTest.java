@@ -21,6 +21,9 @@ class FapolicydTest {
         assertEquals(List.of(), plan.errors());
         assertEquals(
                 List.of(worker),
-                plan.problems().stream().filter(it -> it.what().startsWith("fapolicyd is active")).map(Problem::where).toList());
+                plan.problems().stream()
+                        .filter(it -> it.what().startsWith("fapolicyd is active"))
+                        .map(Problem::where)
+                        .toList());
     }
 }

@@ -38,7 +38,8 @@ final class Phases implements Consumer<Event> {
     @Override
     public void accept(Event event) {
         if (event instanceof Event.Proven) {
-            pending.removeIf(step -> step.id().equals(event.step()) && step.host().equals(event.host()));
+            pending.removeIf(
+                    step -> step.id().equals(event.step()) && step.host().equals(event.host()));
             advance();
         }
     }

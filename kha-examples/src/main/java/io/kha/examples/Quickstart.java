@@ -32,7 +32,9 @@ final class Quickstart {
                         new FileOutputStream(details.resolve("quickstart.log").toFile(), true), true, UTF_8)) {
             run(kha, cluster, details.resolve("plan.diff"), log);
             if (lab.present()) {
-                save(Path.of(lab.get("LAB_STATE"), "admin.conf"), kha.access(cluster).kubeconfig().reveal());
+                save(
+                        Path.of(lab.get("LAB_STATE"), "admin.conf"),
+                        kha.access(cluster).kubeconfig().reveal());
             }
         } catch (KhaException e) {
             System.err.println("\n" + e.getMessage());
@@ -45,7 +47,8 @@ final class Quickstart {
         var plan = kha.plan(cluster).orThrow();
         System.out.print(plan.summary());
         Files.writeString(file, plan.diff());
-        System.out.println("Every file and command is in " + Path.of("").toAbsolutePath().relativize(file.toAbsolutePath()));
+        System.out.println(
+                "Every file and command is in " + Path.of("").toAbsolutePath().relativize(file.toAbsolutePath()));
 
         say("Apply the plan");
         var begun = System.nanoTime();

@@ -25,7 +25,8 @@ final class CompanyNetwork implements AutoCloseable {
                 Files.copy(in, folder.resolve(name));
             }
         }
-        Command.run(List.of("sh", folder + "/setup.sh", folder.toString(), SITE)).orFail("setup.sh");
+        Command.run(List.of("sh", folder + "/setup.sh", folder.toString(), SITE))
+                .orFail("setup.sh");
         link = new ProcessBuilder("python3", "link.py", siteFiles)
                 .directory(folder.toFile())
                 .redirectError(folder.resolve("proxy.log").toFile())

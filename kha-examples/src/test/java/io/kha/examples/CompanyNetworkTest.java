@@ -23,10 +23,14 @@ class CompanyNetworkTest {
         var later = lab.get("KHA_LAB_UPGRADES");
         var user = new Newcomer(home, earlier, later);
         var site = user.site.lines().replace(user.site.get("LAB_SITE"), "https://" + CompanyNetwork.SITE);
-        try (var company = new CompanyNetwork(folder, user.site.get("LAB_SITE_FILES"), lab.get("LAB_KEY"), lab.get("LAB_KNOWN_HOSTS"))) {
+        try (var company = new CompanyNetwork(
+                folder, user.site.get("LAB_SITE_FILES"), lab.get("LAB_KEY"), lab.get("LAB_KNOWN_HOSTS"))) {
             // ssh finds ~/.ssh/config by the passwd entry, not by HOME.
             user.types("cp bin/kha bin/plain-kha");
-            user.write("bin/kha", "#!/bin/sh\nexec env %s plain-kha \"$@\" --ssh-config %s\n".formatted(company.variables(), company.sshConfig()));
+            user.write(
+                    "bin/kha",
+                    "#!/bin/sh\nexec env %s plain-kha \"$@\" --ssh-config %s\n"
+                            .formatted(company.variables(), company.sshConfig()));
 
             user.write("cluster.yaml", user.definition(earlier) + site);
             user.types("kha apply");
@@ -51,7 +55,8 @@ class CompanyNetworkTest {
             user.hasCluster(later);
 
             for (var version : List.of(earlier, later)) {
-                assertTrue(company.proxyLog().contains("/v" + version + "/bin/linux/amd64/kubelet "), company.proxyLog());
+                assertTrue(
+                        company.proxyLog().contains("/v" + version + "/bin/linux/amd64/kubelet "), company.proxyLog());
             }
         }
     }

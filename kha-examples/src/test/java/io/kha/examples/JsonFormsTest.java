@@ -368,8 +368,9 @@ class JsonFormsTest {
     @Test
     void theModulePathNeedsNoOpenPackage() throws Exception {
         var classes = System.getProperty("java.class.path");
-        var needed = Pattern.compile("/(kha-core|jackson-(core|databind|annotations|dataformat-yaml)|slf4j-api|jspecify"
-                + "|freemarker|commons-\\w+|ipaddress|java-diff-utils|resilience4j-core|semver4j|bouncycastle|snakeyaml)/");
+        var needed = Pattern.compile(
+                "/(kha-core|jackson-(core|databind|annotations|dataformat-yaml)|slf4j-api|jspecify"
+                        + "|freemarker|commons-\\w+|ipaddress|java-diff-utils|resilience4j-core|semver4j|bouncycastle|snakeyaml)/");
         var modules = Stream.of(classes.split(":")).filter(needed.asPredicate()).collect(Collectors.joining(":"));
         var process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -14,11 +14,11 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.fixtures.Sample;
 import io.kha.testing.Failure;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.Program;
-import io.kha.fixtures.Sample;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Connection;
 import io.kha.transport.ForwardingTransport;
@@ -105,7 +105,8 @@ class NetworkOutageTest {
     private static Link outageAt(int index, Point point) {
         var link = new Link(Built.fleet(OLD));
         var first = point.op() == null ? Fault.lostBefore() : Fault.of(BREAKS.get(index / 2 % BREAKS.size()));
-        link.apply(NEW, any -> link.points.size() > index, first, index % 2 == 0 ? Fault.lostBefore() : Fault.silence());
+        link.apply(
+                NEW, any -> link.points.size() > index, first, index % 2 == 0 ? Fault.lostBefore() : Fault.silence());
         return link;
     }
 
@@ -130,7 +131,8 @@ class NetworkOutageTest {
     @Test
     void theOutageDoesNotCountAgainstAGatesTimeout() {
         var link = new Link(Built.fleet(OLD));
-        Predicate<Point> gate = point -> point.op() instanceof Op.Exec exec && exec.argv().contains("kha-gate");
+        Predicate<Point> gate =
+                point -> point.op() instanceof Op.Exec exec && exec.argv().contains("kha-gate");
         link.apply(NEW, gate, Fault.lostBefore(), Fault.lostBefore());
         link.assertWaited();
     }
@@ -140,7 +142,10 @@ class NetworkOutageTest {
         var link = new Link(SimulatedFleet.of(OLD));
         link.apply(OLD, point -> point.is(Op.Api.class), Fault.lostAfter(), Fault.lostBefore());
         link.assertWaited();
-        var writes = link.points.stream().filter(point -> point.is(Op.Api.class)).map(Point::op).toList();
+        var writes = link.points.stream()
+                .filter(point -> point.is(Op.Api.class))
+                .map(Point::op)
+                .toList();
         assertEquals(0, writes.lastIndexOf(writes.get(0)));
     }
 

@@ -16,14 +16,15 @@ final class Attempts {
 
     private Attempts() {}
 
-    static <T> T of(Settings settings, Host host, BooleanSupplier mayRepeat, Callable<T> connect) throws InterruptedException {
+    static <T> T of(Settings settings, Host host, BooleanSupplier mayRepeat, Callable<T> connect)
+            throws InterruptedException {
         var pauses = IntervalFunction.ofExponentialRandomBackoff(500, 2.0, 0.5);
         var retries = RetryConfig.custom()
                 .maxAttempts(settings.connectAttempts)
                 .intervalBiFunction((attempt, outcome) -> pauses.apply(attempt)
                         * (outcome.isLeft() && outcome.getLeft() instanceof TurnedAwayException ? TURNED_AWAY : 1))
-                .retryOnException(
-                        e -> mayRepeat.getAsBoolean() && e instanceof TransportException t && t.kind() == Kind.UNREACHABLE)
+                .retryOnException(e ->
+                        mayRepeat.getAsBoolean() && e instanceof TransportException t && t.kind() == Kind.UNREACHABLE)
                 .build();
         try {
             return Retry.of("connect " + host.name(), retries).executeCallable(connect);

@@ -108,8 +108,7 @@ final class ConfigReader {
                 throw line.refused("the files include each other in a circle");
             }
             for (var word : words) {
-                files(word, place)
-                        .forEach(other -> line.included().add(read(other, depth + 1)));
+                files(word, place).forEach(other -> line.included().add(read(other, depth + 1)));
             }
         }
         return line;
@@ -139,8 +138,7 @@ final class ConfigReader {
         var found = List.of(Settings.expand(Path.of("~/.ssh")).resolve(start));
         for (var part : pattern.substring(fixed).split("/", -1)) {
             found = found.stream()
-                    .flatMap(folder ->
-                            within(folder, part, place).stream().sorted())
+                    .flatMap(folder -> within(folder, part, place).stream().sorted())
                     .toList();
         }
         return found.stream().filter(Files::isRegularFile).toList();

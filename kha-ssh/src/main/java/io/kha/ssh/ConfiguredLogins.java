@@ -51,9 +51,9 @@ final class ConfiguredLogins {
 
     static Optional<String> unusedLine(List<ConfigLine> lines, Host host, String alias) {
         return HostConfig.onlyFor(lines, host.name(), alias)
-                    .map(
-                            line -> line.place()
-                                    + " does not apply: kha matches a pattern with a host's address, not with its node's name, so add the addresses or the whole names to this line");
+                .map(
+                        line -> line.place()
+                                + " does not apply: kha matches a pattern with a host's address, not with its node's name, so add the addresses or the whole names to this line");
     }
 
     /** The logins of a definition. Its files are read once for each such object, so a definition that is read again sees their changes. */
@@ -101,7 +101,11 @@ final class ConfiguredLogins {
         int at = last.lastIndexOf('@');
         var address = Address.parse(last.substring(at + 1));
         var said = new HostConfig(
-                lines, address.name(), System.getProperty("user.name"), at < 0 ? null : last.substring(0, at), common.wording);
+                lines,
+                address.name(),
+                System.getProperty("user.name"),
+                at < 0 ? null : last.substring(0, at),
+                common.wording);
         var before =
                 way.size() > 1 ? way.subList(0, way.size() - 1) : said.jumps().orElse(List.of());
         var own = common.addresses.containsKey(address.name()) ? common : dialled(common, said, address.name(), 0);

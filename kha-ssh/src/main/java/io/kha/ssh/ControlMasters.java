@@ -77,8 +77,10 @@ final class ControlMasters {
         return logIn(arguments, timeout, begun);
     }
 
-    private SshRun logIn(SshArguments arguments, Duration timeout, long begun) throws IOException, InterruptedException {
-        var quiet = SshRun.of(program, arguments.within(timeout).withoutPrompts(), Purpose.LOGIN, timeout.plus(Dial.LOGIN));
+    private SshRun logIn(SshArguments arguments, Duration timeout, long begun)
+            throws IOException, InterruptedException {
+        var quiet =
+                SshRun.of(program, arguments.within(timeout).withoutPrompts(), Purpose.LOGIN, timeout.plus(Dial.LOGIN));
         if (quiet.refusal().isEmpty() || quiet.hostKey().isPresent() || !program.canAsk()) {
             return quiet;
         }
@@ -99,7 +101,9 @@ final class ControlMasters {
     }
 
     private static boolean hasOtherProxy(SshRun config) {
-        return config.line("proxycommand (.*)").filter(RUNS_SSH.asMatchPredicate().negate()).isPresent();
+        return config.line("proxycommand (.*)")
+                .filter(RUNS_SSH.asMatchPredicate().negate())
+                .isPresent();
     }
 
     /** Adds the options that depend on what {@code ssh -G} printed. */

@@ -40,7 +40,8 @@ final class DefinedLogins {
                     } else if (!file.equals(Settings.usersConfig())) {
                         throw new IllegalArgumentException(
                                 "the definition's ssh.config is not passed to ssh, because such a file can run programs: if you trust "
-                                        + Shown.quoted(file.toString()) + ", name it with " + Remedy.SSH_CONFIG.in(s.wording));
+                                        + Shown.quoted(file.toString()) + ", name it with "
+                                        + Remedy.SSH_CONFIG.in(s.wording));
                     }
                 }));
         top.inventory()

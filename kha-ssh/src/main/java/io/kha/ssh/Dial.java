@@ -169,7 +169,8 @@ final class Dial {
                     host.name(),
                     "sshd offers no algorithm that kha supports. kha does not support algorithms that are known to be weak. "
                             + message
-                            + " (the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config, or use " + Remedy.SYSTEM_SSH.in(settings.wording) + ")",
+                            + " (the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config, or use "
+                            + Remedy.SYSTEM_SSH.in(settings.wording) + ")",
                     e);
         }
         return new TransportException(Kind.UNREACHABLE, host.name(), where + ": " + message + otherWay(), e);
@@ -177,7 +178,9 @@ final class Dial {
 
     private String otherWay() {
         return ". If ssh reaches the host, use " + Remedy.SYSTEM_SSH.in(settings.wording)
-                + (settings.configGiven ? "" : ", or name your SSH configuration with " + Remedy.SSH_CONFIG.in(settings.wording));
+                + (settings.configGiven
+                        ? ""
+                        : ", or name your SSH configuration with " + Remedy.SSH_CONFIG.in(settings.wording));
     }
 
     /** Whether the host took the connection and ended it before sshd said what it is. */

@@ -73,8 +73,7 @@ final class HostConfig {
         }
         for (var keyword : NOT_TAKEN) {
             line(keyword).filter(line -> !isOff(line)).ifPresent(line -> {
-                throw line.refused(
-                        "kha does not support " + line.typed() + useSystem);
+                throw line.refused("kha does not support " + line.typed() + useSystem);
             });
         }
     }
@@ -218,7 +217,8 @@ final class HostConfig {
                                 .noneMatch(key -> path(line, line.value()).equals(Path.of(key + "-cert.pub"))))
                 .ifPresent(line -> {
                     throw line.refused(
-                            "kha reads an SSH certificate only from the path of its IdentityFile followed by -cert.pub" + useSystem);
+                            "kha reads an SSH certificate only from the path of its IdentityFile followed by -cert.pub"
+                                    + useSystem);
                 });
         return files;
     }
@@ -277,8 +277,8 @@ final class HostConfig {
         return TOKEN.matcher(text).replaceAll(token -> {
             var value = token.group().equals("%%") ? "%" : tokens.get(token.group());
             if (value == null) {
-                throw line.refused(
-                        "kha does not expand " + token.group() + " in " + line.typed() + "; write its value there" + useSystem);
+                throw line.refused("kha does not expand " + token.group() + " in " + line.typed()
+                        + "; write its value there" + useSystem);
             }
             if (length.addAndGet(value.length()) > LONGEST) {
                 throw line.refused("the value grows to more than " + LONGEST + " characters");

@@ -64,7 +64,8 @@ final class KeyFile {
     static KeyText text(LoginKey login, @Nullable Secret passphrase, Wording wording) throws UnusableException {
         KeyText key = text(login, wording);
         if (key.locked() && passphrase == null) {
-            throw login.unreadable("the key has a passphrase: give the passphrase " + Remedy.PASSPHRASE.in(wording) + ", or let ssh ask for it with " + Remedy.SYSTEM_SSH.in(wording));
+            throw login.unreadable("the key has a passphrase: give the passphrase " + Remedy.PASSPHRASE.in(wording)
+                    + ", or let ssh ask for it with " + Remedy.SYSTEM_SSH.in(wording));
         }
         return key;
     }

@@ -63,7 +63,8 @@ final class Login {
             throw refused(
                     settings.agent == null
                             ? "no key, agent or password to log in with as " + settings.user + ": give "
-                                    + Remedy.CREDENTIALS.in(settings.wording) + "; if ssh can log in, use " + Remedy.SYSTEM_SSH.in(settings.wording)
+                                    + Remedy.CREDENTIALS.in(settings.wording) + "; if ssh can log in, use "
+                                    + Remedy.SYSTEM_SSH.in(settings.wording)
                             : "the agent at " + settings.agent + " holds no key: add a key (ssh-add)",
                     null);
         }

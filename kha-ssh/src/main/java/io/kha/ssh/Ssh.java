@@ -159,7 +159,8 @@ public final class Ssh implements Transport {
                 s.configFile = Optional.of(path);
                 s.hostLines = ConfigReader.hostLines(path);
             } else {
-                throw new IllegalArgumentException("the SSH configuration " + path + " does not exist or cannot be read");
+                throw new IllegalArgumentException(
+                        "the SSH configuration " + path + " does not exist or cannot be read");
             }
             s.configGiven = true;
             s.userOverConfig = false;
@@ -343,7 +344,8 @@ public final class Ssh implements Transport {
     public Ssh jump(Host host, Ssh way) {
         if (way.settings.system != null) {
             throw new IllegalArgumentException(
-                    Remedy.SYSTEM_SSH.in(settings.wording) + " cannot serve only the bastion: use it for the hosts, and set ProxyJump in the SSH configuration");
+                    Remedy.SYSTEM_SSH.in(settings.wording)
+                            + " cannot serve only the bastion: use it for the hosts, and set ProxyJump in the SSH configuration");
         }
         return with(s -> s.jump = new SharedConnection(host, way));
     }
@@ -432,7 +434,11 @@ public final class Ssh implements Transport {
         if (system != null) {
             // A timeout is reported at once, so that an apply can say what it waits for.
             long deadline = System.nanoTime() + login.settings.connectTimeout.toNanos();
-            return Attempts.of(login.settings, host, () -> System.nanoTime() - deadline < 0, () -> system.connect(login.settings, host, dnsName, handover));
+            return Attempts.of(
+                    login.settings,
+                    host,
+                    () -> System.nanoTime() - deadline < 0,
+                    () -> system.connect(login.settings, host, dnsName, handover));
         }
         return new ShellConnection(login.reach(host, dnsName), login.settings.elevation.in(login.settings.wording))
                 .handingOn(handover);

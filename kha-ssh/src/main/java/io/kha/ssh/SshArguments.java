@@ -36,7 +36,8 @@ record SshArguments(String alias, String address, List<String> options, List<Str
         refuse(login, login.keys.stream().anyMatch(key -> key.file() == null), "a key in memory: give its file");
 
         var other = login.otherAddress(host, dnsName);
-        var address = plain("address", other.map(Address::name).or(() -> dnsName).orElse(host.address()), HOST);
+        var address =
+                plain("address", other.map(Address::name).or(() -> dnsName).orElse(host.address()), HOST);
         boolean byName = HostConfig.names(login.hostLines, host.name());
         var both = List.of(
                 "-oStrictHostKeyChecking=yes",
@@ -58,14 +59,17 @@ record SshArguments(String alias, String address, List<String> options, List<Str
             options.add("-l" + plain("user", login.user, USER));
         }
         int port = login.reached(host, dnsName).dialled().port();
-        if (port != 22 || login.definedPort.isPresent() || other.filter(it -> it.port() != 0).isPresent()) {
+        if (port != 22
+                || login.definedPort.isPresent()
+                || other.filter(it -> it.port() != 0).isPresent()) {
             options.add("-p" + port);
         }
-        login.definedJump.ifPresent(way -> options.add(way.equalsIgnoreCase("none")
-                ? "-oProxyCommand=none"
-                : Stream.of(way.split(",", -1))
-                        .map(jump -> plain("jump host", jump, JUMP))
-                        .collect(Collectors.joining(",", "-J", ""))));
+        login.definedJump.ifPresent(way -> options.add(
+                way.equalsIgnoreCase("none")
+                        ? "-oProxyCommand=none"
+                        : Stream.of(way.split(",", -1))
+                                .map(jump -> plain("jump host", jump, JUMP))
+                                .collect(Collectors.joining(",", "-J", ""))));
         if (!login.keys.isEmpty()) {
             options.addAll(identities(login.keys));
             bastion.addAll(identities(Lists.concat(login.keys, LoginMethods.usualKeys())));
@@ -73,7 +77,8 @@ record SshArguments(String alias, String address, List<String> options, List<Str
         if (login.knownHostsGiven || login.knownHostsOverConfig) {
             options.add("-oUserKnownHostsFile=" + (login.knownHosts.isEmpty() ? "none" : quoted(login.knownHosts)));
             options.add("-oGlobalKnownHostsFile=none");
-            bastion.add("-oGlobalKnownHostsFile=" + quoted(Lists.concat(login.knownHosts, Settings.MACHINES_KNOWN_HOSTS)));
+            bastion.add(
+                    "-oGlobalKnownHostsFile=" + quoted(Lists.concat(login.knownHosts, Settings.MACHINES_KNOWN_HOSTS)));
         }
         if (login.agent != null) {
             options.add("-oIdentityAgent=" + quoted(List.of(login.agent)));
@@ -95,7 +100,8 @@ record SshArguments(String alias, String address, List<String> options, List<Str
 
     /** For a control master, which runs no command: ssh refuses -N beside another session type. */
     SshArguments asMaster() {
-        var others = options.stream().filter(it -> !it.startsWith("-oSessionType")).toList();
+        var others =
+                options.stream().filter(it -> !it.startsWith("-oSessionType")).toList();
         return new SshArguments(alias, address, others, bastion).with("-M", "-N");
     }
 
@@ -125,15 +131,17 @@ record SshArguments(String alias, String address, List<String> options, List<Str
     private static String quoted(List<Path> files) {
         return files.stream()
                 .map(file -> file.toAbsolutePath().toString().replace(File.separatorChar, '/'))
-                .map(file -> '"' + plain("path of a key, agent or known_hosts file", file, "[^\"\\\\%$\\p{Cntrl}]+") + '"')
+                .map(file ->
+                        '"' + plain("path of a key, agent or known_hosts file", file, "[^\"\\\\%$\\p{Cntrl}]+") + '"')
                 .collect(Collectors.joining(" "));
     }
 
     /** The message leaves the value out, because people write passwords into users and addresses. */
     private static String plain(String what, String value, String pattern) {
         if (!value.matches(pattern)) {
-            throw new IllegalArgumentException("the " + what
-                    + " has characters that ssh or a shell would interpret: change it, or set it in your SSH configuration instead");
+            throw new IllegalArgumentException(
+                    "the " + what
+                            + " has characters that ssh or a shell would interpret: change it, or set it in your SSH configuration instead");
         }
         return value;
     }

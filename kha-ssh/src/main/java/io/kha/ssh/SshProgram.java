@@ -97,8 +97,10 @@ final class SshProgram implements AutoCloseable {
         words.addAll(arguments.options());
         words.addAll(List.of("--", arguments.alias()));
         words.addAll(List.of(remote));
-        if (SystemSsh.WINDOWS && !"false".equalsIgnoreCase(System.getProperty("jdk.lang.Process.allowAmbiguousCommands"))) {
-            words.replaceAll(word -> word.replaceAll("(\\\\*)\"", "$1$1\\\\\"")); // the JDK leaves inner quotes unescaped
+        if (SystemSsh.WINDOWS
+                && !"false".equalsIgnoreCase(System.getProperty("jdk.lang.Process.allowAmbiguousCommands"))) {
+            words.replaceAll(
+                    word -> word.replaceAll("(\\\\*)\"", "$1$1\\\\\"")); // the JDK leaves inner quotes unescaped
         }
         var builder = builder(words);
         builder.environment().put("KHA_SSH_BASTION_OPTIONS", String.join("\n", arguments.bastion()));
@@ -143,7 +145,8 @@ final class SshProgram implements AutoCloseable {
 
     /** Remembers a process and its children for {@link #close}: a ProxyCommand can outlive its ssh. */
     List<ProcessHandle> track(Process process) {
-        var tree = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+        var tree = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                .toList();
         processes.removeIf(each -> !each.isAlive());
         processes.addAll(tree);
         return tree;

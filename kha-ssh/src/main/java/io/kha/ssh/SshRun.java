@@ -39,20 +39,25 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
         var log = Files.createTempFile(program.directory, "", "");
         var socket = Path.of(log + "s");
         var arguments = given.with("-S" + (program.multiplexes ? socket : "none"));
-        // ssh discards the error output of a ProxyCommand under ControlPersist, so bastions write to the file themselves.
+        // ssh discards the error output of a ProxyCommand under ControlPersist, so bastions write to the file
+        // themselves.
         var command = purpose == Purpose.CONFIGURATION
                 ? program.command(given.with("-G"))
                 : program.multiplexes
-                        ? program.command(arguments.asMaster().with("-oControlPersist=no").withBastion("-E" + log))
+                        ? program.command(
+                                arguments.asMaster().with("-oControlPersist=no").withBastion("-E" + log))
                         : program.command(arguments, "exit");
-        var process = command.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile())).start();
+        var process = command.redirectErrorStream(true)
+                .redirectOutput(Redirect.appendTo(log.toFile()))
+                .start();
         boolean succeeded = false;
         try {
             long deadline = System.nanoTime() + limit.toNanos();
             int shown = 0;
             for (int i = 1; !Files.exists(socket) && !process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS); i++) {
                 if (System.nanoTime() - deadline > 0) {
-                    return new SshRun(process, arguments, false, read(log) + "\nno login within " + limit.toSeconds() + " s");
+                    return new SshRun(
+                            process, arguments, false, read(log) + "\nno login within " + limit.toSeconds() + " s");
                 }
                 if (i % POLLS_A_SECOND == 0) {
                     program.track(process);
@@ -82,12 +87,17 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
 
     /** The first group of the first line that matches as a whole. */
     Optional<String> line(String pattern) {
-        return Pattern.compile("(?m)^" + pattern + "$").matcher(output).results().findFirst().map(it -> it.group(1));
+        return Pattern.compile("(?m)^" + pattern + "$")
+                .matcher(output)
+                .results()
+                .findFirst()
+                .map(it -> it.group(1));
     }
 
     /** The line that says who refused the login. */
     Optional<String> refusal() {
-        return line("(.*(?:Permission denied \\(|Too many authentication failures).*)").filter(any -> !succeeded);
+        return line("(.*(?:Permission denied \\(|Too many authentication failures).*)")
+                .filter(any -> !succeeded);
     }
 
     /** The fingerprint and type of the host's key, which ssh logs at the level DEBUG1. */

@@ -28,7 +28,8 @@ final class SystemSsh {
         this.multiplexes = multiplexes;
     }
 
-    Connection connect(Settings login, Host host, Optional<String> dnsName, boolean handover) throws InterruptedException {
+    Connection connect(Settings login, Host host, Optional<String> dnsName, boolean handover)
+            throws InterruptedException {
         var use = new Use();
         try (use) {
             var arguments = SshArguments.of(login, host, dnsName);
@@ -37,7 +38,8 @@ final class SystemSsh {
             if (!master.succeeded()) {
                 throw master.failure(master.kind(), host, login, all.program);
             }
-            var connection = (ShellConnection) through(master, all.program, login).connect(host);
+            var connection =
+                    (ShellConnection) through(master, all.program, login).connect(host);
             var shell = connection.overSshd(login.elevation.in(login.wording)).handingOn(handover);
             return new MasterConnection(shell, all.program, master.arguments(), new Use()::close);
         } catch (IllegalArgumentException | IOException e) {
@@ -46,7 +48,10 @@ final class SystemSsh {
     }
 
     private CommandTransport through(SshRun master, SshProgram program, Settings login) {
-        var arguments = master.arguments().within(Dial.LOGIN).withoutPrompts().with("-oControlMaster=no", "-oControlPersist=no");
+        var arguments = master.arguments()
+                .within(Dial.LOGIN)
+                .withoutPrompts()
+                .with("-oControlMaster=no", "-oControlPersist=no");
         var transport = CommandTransport.of((host, line) -> {
                     if (multiplexes && !master.process().isAlive()) {
                         throw new TransportException(Kind.UNREACHABLE, host.name(), "the SSH connection broke");
@@ -62,7 +67,8 @@ final class SystemSsh {
     Map<String, String> unknownKey(Settings login, Host host, Optional<String> dnsName) throws InterruptedException {
         var use = new Use();
         try (use) {
-            var arguments = SshArguments.of(login, host, dnsName).with("-oLogLevel=DEBUG1", "-oPreferredAuthentications=none");
+            var arguments =
+                    SshArguments.of(login, host, dnsName).with("-oLogLevel=DEBUG1", "-oPreferredAuthentications=none");
             var all = masters();
             var run = all.of(arguments, host, login);
             var key = run.hostKey();

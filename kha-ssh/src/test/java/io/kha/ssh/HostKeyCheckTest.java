@@ -208,7 +208,9 @@ class HostKeyCheckTest {
                         List.of("host_rsa"),
                         "HostCertificate " + key + "-cert.pub",
                         "HostKeyAlgorithms " + algorithm + "," + algorithm + AuthAgent.CERTIFICATE)) {
-                    var ssh = Ssh.as(Sshd.ME).key(folder.resolve("user")).knownHosts(sshd.knownHosts("@cert-authority * {ca}"));
+                    var ssh = Ssh.as(Sshd.ME)
+                            .key(folder.resolve("user"))
+                            .knownHosts(sshd.knownHosts("@cert-authority * {ca}"));
                     if (principal.equals("other")) {
                         WithSshd.refused(Kind.HOST_KEY, ssh, sshd.host());
                     } else {

@@ -182,7 +182,8 @@ class KeyFileTest {
             if (written.locked && !written.type.startsWith("rsa")) {
                 Files.write(some, written.bytes);
                 assertEquals(
-                        could + "the key has a passphrase: give the passphrase with .passphrase(..), or let ssh ask for it with Ssh.system()",
+                        could
+                                + "the key has a passphrase: give the passphrase with .passphrase(..), or let ssh ask for it with Ssh.system()",
                         refused(some, null));
                 assertEquals(
                         could + "the key cannot be decrypted (check the passphrase)",

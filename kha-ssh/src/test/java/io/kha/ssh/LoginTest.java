@@ -166,7 +166,9 @@ class LoginTest extends WithSshd {
         }
         Host closed = Host.of("here", Sshd.ADDRESS).port(1);
         var e = refused(Kind.UNREACHABLE, Ssh.as("root").knownHosts().connectAttempts(1), closed);
-        assertEquals("here: 127.0.0.1 port 1: Connection refused (check that sshd listens there). If ssh reaches the host, use Ssh.system(), or name your SSH configuration with .config(..)", e.getMessage());
+        assertEquals(
+                "here: 127.0.0.1 port 1: Connection refused (check that sshd listens there). If ssh reaches the host, use Ssh.system(), or name your SSH configuration with .config(..)",
+                e.getMessage());
     }
 
     @Test

@@ -70,7 +70,10 @@ class SystemSshTest extends WithSshd {
     private Sshd withOwnState(String forwarding) throws Exception {
         assumeTrue(ME.equals("root"), "needs root");
         var mount = "mount --bind " + Files.createDirectory(folder.resolve("lib")) + " /var/lib";
-        return server("m1", "AllowTcpForwarding " + forwarding, "ForceCommand exec unshare -m sh -c '" + mount + " && eval \"$SSH_ORIGINAL_COMMAND\"'");
+        return server(
+                "m1",
+                "AllowTcpForwarding " + forwarding,
+                "ForceCommand exec unshare -m sh -c '" + mount + " && eval \"$SSH_ORIGINAL_COMMAND\"'");
     }
 
     private static void append(Path file, String line) throws Exception {
@@ -87,7 +90,9 @@ class SystemSshTest extends WithSshd {
         assertTrue(askpass.toFile().setExecutable(true));
         Files.writeString(folder.resolve("asked"), "");
         var environment = Map.of("PATH", "/usr/bin:/bin", "SSH_ASKPASS", "" + askpass, "SSH_ASKPASS_REQUIRE", "force");
-        return Ssh.system(new SystemSsh(environment, multiplexes)).config(config).connectAttempts(1);
+        return Ssh.system(new SystemSsh(environment, multiplexes))
+                .config(config)
+                .connectAttempts(1);
     }
 
     private Ssh ssh(String... lines) throws Exception {
@@ -250,13 +255,18 @@ class SystemSshTest extends WithSshd {
             var known = Files.writeString(hosts.folder.resolve("known"), "");
             var name = "[127.0.0.1]:" + hosts.port;
             refused(Kind.HOST_KEY, ssh, M1);
-            assertEquals(Map.of(name, hosts.fingerprint("host_ed25519") + " (ssh-ed25519)"), ssh.unknownHostKeys(cluster("")));
+            assertEquals(
+                    Map.of(name, hosts.fingerprint("host_ed25519") + " (ssh-ed25519)"),
+                    ssh.unknownHostKeys(cluster("")));
             assertEquals("", Files.readString(known));
             assertEquals("()", asked());
 
             append(known, name + " " + gate.publicKey("host_ed25519"));
             refused(Kind.HOST_KEY, ssh, M1);
-            assertEquals(Kind.HOST_KEY, assertThrows(TransportException.class, () -> ssh.unknownHostKeys(cluster(""))).kind());
+            assertEquals(
+                    Kind.HOST_KEY,
+                    assertThrows(TransportException.class, () -> ssh.unknownHostKeys(cluster("")))
+                            .kind());
             assertFalse(hosts.log().contains("Accepted"));
 
             ssh.close();
@@ -317,7 +327,8 @@ class SystemSshTest extends WithSshd {
                 var ssh = ssh();
                 var connection = ssh.connect(M1)) {
             for (int i = 0; i < 6; i++) {
-                assertEquals('S', connection.tunnel(Sshd.ADDRESS, hosts.port).in().read());
+                assertEquals(
+                        'S', connection.tunnel(Sshd.ADDRESS, hosts.port).in().read());
             }
             assertEquals(ME, whoami(ssh, M1));
             assertEquals("()", asked());
@@ -347,18 +358,28 @@ class SystemSshTest extends WithSshd {
         try (var sshd = Sshd.start(folder);
                 var gate = Sshd.start(folder);
                 var ssh = ssh("Host *", "User nobody")) {
-            var cluster = cluster("user: %1$s, port: %2$d, jump: '%1$s@127.0.0.1:%5$d', key: %3$s, knownHosts: %4$s".formatted(
-                    ME,
-                    sshd.port,
-                    Files.move(folder.resolve("user"), folder.resolve("my key")),
-                    Files.move(sshd.knownHosts("[127.0.0.1]:* {host_ed25519}"), folder.resolve("my hosts")), gate.port));
+            var cluster = cluster("user: %1$s, port: %2$d, jump: '%1$s@127.0.0.1:%5$d', key: %3$s, knownHosts: %4$s"
+                    .formatted(
+                            ME,
+                            sshd.port,
+                            Files.move(folder.resolve("user"), folder.resolve("my key")),
+                            Files.move(sshd.knownHosts("[127.0.0.1]:* {host_ed25519}"), folder.resolve("my hosts")),
+                            gate.port));
             ssh.connect(M1, cluster).close();
             assertFalse(gate.sessions().isEmpty());
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"user: '$(id)'", "user: -oX", "jump: 'a;id@127.0.0.1'", "key: '/${HOME}'", "knownHosts: /a%h", "config: /dev/null"})
+    @ValueSource(
+            strings = {
+                "user: '$(id)'",
+                "user: -oX",
+                "jump: 'a;id@127.0.0.1'",
+                "key: '/${HOME}'",
+                "knownHosts: /a%h",
+                "config: /dev/null"
+            })
     void a_definition_chooses_no_program(String setting) {
         var cluster = cluster(setting);
         try (var ssh = Ssh.system(new SystemSsh(Map.of(), true))) {
@@ -415,7 +436,14 @@ class SystemSshTest extends WithSshd {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ProxyCommand nc %h %p", "Match exec false\nUser x", "CertificateFile /c", "CanonicalizeHostname yes", "IdentityFile ${KEY}"})
+    @ValueSource(
+            strings = {
+                "ProxyCommand nc %h %p",
+                "Match exec false\nUser x",
+                "CertificateFile /c",
+                "CanonicalizeHostname yes",
+                "IdentityFile ${KEY}"
+            })
     void the_built_in_client_points_here(String line) throws Exception {
         var ssh = Ssh.as(ME).config(Files.writeString(folder.resolve("config"), line));
         var e = assertThrows(InvalidClusterException.class, () -> ssh.check(cluster("")));

@@ -4,7 +4,6 @@ import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.DownloadFailedException;
-import io.kha.Downloads;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Problem;

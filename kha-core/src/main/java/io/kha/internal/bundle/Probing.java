@@ -40,8 +40,7 @@ public final class Probing {
         var cluster = given.with(c -> c.downloads(same -> same)); // kubeadm and Helm tell the images
         this.given = given;
         this.gathering = new Gathering(cluster, wishes, reader, folder, watcher);
-        this.afresh =
-                new ReleaseSites(folder.resolve("afresh"), cluster, watcher);
+        this.afresh = new ReleaseSites(folder.resolve("afresh"), cluster, watcher);
     }
 
     public Probed all() throws IOException, InterruptedException {

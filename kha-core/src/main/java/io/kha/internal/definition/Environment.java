@@ -18,7 +18,9 @@ public final class Environment {
     /** The reverse of {@link #expanded}. */
     static String abbreviated(String path) {
         var home = Home.directory() + File.separator;
-        return home.length() > 1 && path.startsWith(home) ? "~/" + LocalPaths.withSlashes(path.substring(home.length())) : path;
+        return home.length() > 1 && path.startsWith(home)
+                ? "~/" + LocalPaths.withSlashes(path.substring(home.length()))
+                : path;
     }
 
     /** The name of the JVM's user. */

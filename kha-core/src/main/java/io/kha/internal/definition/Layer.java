@@ -14,7 +14,9 @@ record Layer(Path file, String name) {
     }
 
     Path resolve(String path) {
-        return LocalPaths.withSlashes(path).startsWith("~/") ? Environment.expanded(Path.of(path)) : file.resolveSibling(path);
+        return LocalPaths.withSlashes(path).startsWith("~/")
+                ? Environment.expanded(Path.of(path))
+                : file.resolveSibling(path);
     }
 
     Path folder() {

@@ -256,21 +256,21 @@ final class Get implements AutoCloseable {
             while (root.getCause() != null) {
                 root = root.getCause();
             }
-            return Failed.lasting(
-                    "the certificate of " + peer + " is not trusted (" + reason(root)
-                            + "): check the address, or add its CA to " + (network.machine().isPresent()
-                                    ? "the system's trust store or to the file that SSL_CERT_FILE names"
-                                    : "Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own keytool in runtime/bin). To trust the system's CAs, call " + TELL));
+            return Failed.lasting("the certificate of " + peer + " is not trusted (" + reason(root)
+                    + "): check the address, or add its CA to "
+                    + (network.machine().isPresent()
+                            ? "the system's trust store or to the file that SSL_CERT_FILE names"
+                            : "Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own keytool in runtime/bin). To trust the system's CAs, call "
+                                    + TELL));
         }
-        return Failed.passing(
-                peer + " cannot be reached ("
-                        + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
-                        + "): check the network"
-                        + (network.proxyFor(address).isPresent()
-                                ? " and the settings of the proxy"
-                                : ", or set a mirror in the definition's downloads, or a proxy there or in "
-                                        + (Addresses.isTls(address) ? "HTTPS_PROXY" : "HTTP_PROXY (HTTPS_PROXY is for https)")
-                                        + (network.machine().isPresent() ? "" : ", which needs " + TELL)));
+        return Failed.passing(peer + " cannot be reached ("
+                + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
+                + "): check the network"
+                + (network.proxyFor(address).isPresent()
+                        ? " and the settings of the proxy"
+                        : ", or set a mirror in the definition's downloads, or a proxy there or in "
+                                + (Addresses.isTls(address) ? "HTTPS_PROXY" : "HTTP_PROXY (HTTPS_PROXY is for https)")
+                                + (network.machine().isPresent() ? "" : ", which needs " + TELL)));
     }
 
     private static Failed notHttp(ProtocolException e) {

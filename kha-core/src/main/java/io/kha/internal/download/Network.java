@@ -41,7 +41,8 @@ public record Network(
 
     /** Without a proxy and without logins. */
     public static Network direct() {
-        return new Network(Optional.empty(), Map.of(), "", Duration.ofSeconds(30), Duration.ofSeconds(1), Optional.empty());
+        return new Network(
+                Optional.empty(), Map.of(), "", Duration.ofSeconds(30), Duration.ofSeconds(1), Optional.empty());
     }
 
     /** Sets the environment; null for none. */
@@ -56,7 +57,8 @@ public record Network(
 
     /** Whether a proxy of the environment is in use. */
     public boolean hasEnvironmentProxy() {
-        return proxy.isEmpty() && (schemeProxy(true).isPresent() || schemeProxy(false).isPresent());
+        return proxy.isEmpty()
+                && (schemeProxy(true).isPresent() || schemeProxy(false).isPresent());
     }
 
     /** Whether Java's own settings, such as https.proxyHost, name a proxy for this address. */
@@ -77,8 +79,9 @@ public record Network(
         boolean tls = Addresses.isTls(address);
         return machine.flatMap(it -> ProxyVariables.name(it, tls))
                 .filter(any -> schemeProxy(tls).isEmpty())
-                .map(name -> ". kha ignored " + name
-                        + ", which must name an HTTP proxy such as http://proxy.example.org:3128 (SOCKS is not supported)")
+                .map(
+                        name -> ". kha ignored " + name
+                                + ", which must name an HTTP proxy such as http://proxy.example.org:3128 (SOCKS is not supported)")
                 .orElse("");
     }
 
@@ -116,10 +119,11 @@ public record Network(
     /** The proxy as programs of Go take it from their environment, with its password. */
     public Map<String, String> environment() {
         var variables = new HashMap<String, String>();
-        Map.of("HTTP_PROXY", false, "HTTPS_PROXY", true).forEach((name, tls) -> schemeProxy(tls).ifPresent(it -> {
-            variables.put(name, url(it));
-            variables.put("NO_PROXY", String.join(",", it.noProxy()));
-        }));
+        Map.of("HTTP_PROXY", false, "HTTPS_PROXY", true)
+                .forEach((name, tls) -> schemeProxy(tls).ifPresent(it -> {
+                    variables.put(name, url(it));
+                    variables.put("NO_PROXY", String.join(",", it.noProxy()));
+                }));
         return variables;
     }
 
@@ -135,7 +139,8 @@ public record Network(
     }
 
     Optional<HttpProxy> proxyFor(URI address) {
-        return schemeProxy(Addresses.isTls(address)).filter(p -> p.noProxy().stream().noneMatch(entry -> covers(entry, address)));
+        return schemeProxy(Addresses.isTls(address))
+                .filter(p -> p.noProxy().stream().noneMatch(entry -> covers(entry, address)));
     }
 
     /** As Go reads NO_PROXY, so that an entry means the same here, on hosts and for skopeo. */

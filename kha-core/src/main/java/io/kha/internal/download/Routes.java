@@ -63,8 +63,9 @@ public final class Routes {
         try {
             var result = withCas(network.bypassing(), request);
             if (bypass(server)) {
-                watcher.notice("reached " + Addresses.hostAndPort(server)
-                        + " directly, because the request through the proxy failed: check the proxy, or add the host to NO_PROXY");
+                watcher.notice(
+                        "reached " + Addresses.hostAndPort(server)
+                                + " directly, because the request through the proxy failed: check the proxy, or add the host to NO_PROXY");
             }
             return result;
         } catch (Failed direct) {
@@ -75,7 +76,8 @@ public final class Routes {
             if (String.valueOf(direct.getMessage()).equals(proxied.getMessage())) {
                 throw direct;
             }
-            boolean tellsMore = direct.isPassing() || direct.missing().isPresent() || proxied.is(Failed.Trait.UNREACHABLE);
+            boolean tellsMore =
+                    direct.isPassing() || direct.missing().isPresent() || proxied.is(Failed.Trait.UNREACHABLE);
             throw tellsMore && proxied.notBefore().isZero()
                     ? direct.adding(". Through the environment's proxy, " + proxied.getMessage())
                     : proxied.adding(". Without the environment's proxy, " + direct.getMessage());
@@ -88,7 +90,8 @@ public final class Routes {
         try {
             return request.over(route);
         } catch (Failed e) {
-            var environment = network.machine().filter(any -> e.is(Failed.Trait.TLS)).orElseThrow(() -> e);
+            var environment =
+                    network.machine().filter(any -> e.is(Failed.Trait.TLS)).orElseThrow(() -> e);
             try {
                 return request.over(route.trusting(SystemCas.pem(environment)));
             } catch (Failed again) {

@@ -48,7 +48,8 @@ final class SystemCas {
                 .flatMap(directory -> Stream.ofNullable(new File(directory).listFiles()))
                 .forEach(listed -> files.addAll(List.of(listed)));
         BUNDLES.forEach(path -> files.add(new File(path)));
-        return Stream.concat(files.stream().map(SystemCas::inFile), STORES.stream().map(SystemCas::inStore))
+        return Stream.concat(
+                        files.stream().map(SystemCas::inFile), STORES.stream().map(SystemCas::inStore))
                 .flatMap(List::stream)
                 .distinct()
                 .collect(Collectors.joining());
@@ -82,7 +83,9 @@ final class SystemCas {
     private static Stream<String> ifValid(String base64) {
         try {
             var der = new ByteArrayInputStream(Base64.getMimeDecoder().decode(base64));
-            return Stream.of(block(CertificateFactory.getInstance("X.509").generateCertificate(der).getEncoded()));
+            return Stream.of(block(CertificateFactory.getInstance("X.509")
+                    .generateCertificate(der)
+                    .getEncoded()));
         } catch (CertificateException | IllegalArgumentException e) {
             return Stream.empty();
         }
@@ -105,7 +108,7 @@ final class SystemCas {
     }
 
     private static String block(byte[] der) {
-        return "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der)
-                + "\n-----END CERTIFICATE-----\n";
+        return "-----BEGIN CERTIFICATE-----\n"
+                + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der) + "\n-----END CERTIFICATE-----\n";
     }
 }

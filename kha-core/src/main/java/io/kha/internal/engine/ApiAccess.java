@@ -32,7 +32,6 @@ record ApiAccess(Cluster cluster, ClusterApi provider, List<Secret> kubeconfigs)
             return !hosts.isEmpty() && hosts.entrySet().stream().noneMatch(open.entrySet()::contains);
         }
 
-
         /** Whether this is the connection that {@code access} would open. */
         boolean openedBy(ApiAccess access) {
             return cluster.equals(access.cluster())

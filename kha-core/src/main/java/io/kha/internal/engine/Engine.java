@@ -90,7 +90,14 @@ public final class Engine implements AutoCloseable {
     }
 
     private Outages outages(Cluster cluster, Duration limit, Consumer<RunEvent> listener, Predicate<Host> needed) {
-        return new Outages(cluster, connections, limit, source::now, event -> tell(cluster, listener, event), needed, host -> owners.foreign().containsKey(host));
+        return new Outages(
+                cluster,
+                connections,
+                limit,
+                source::now,
+                event -> tell(cluster, listener, event),
+                needed,
+                host -> owners.foreign().containsKey(host));
     }
 
     private Outages outages(Cluster cluster) {
@@ -319,7 +326,15 @@ public final class Engine implements AutoCloseable {
         var treatment = job.judgesOwners() ? Foreign.LEFT_TO_STEPS : Foreign.REFUSED;
         var check = new OwnerCheck(owners, treatment, view(cluster, facts, Inventory.EMPTY), facts);
         return new Survey(
-                cluster, connections, facts, job.inventory(), job.identityReads(), job.historyReads(), check, outages(cluster), api);
+                cluster,
+                connections,
+                facts,
+                job.inventory(),
+                job.identityReads(),
+                job.historyReads(),
+                check,
+                outages(cluster),
+                api);
     }
 
     private Survey survey(Cluster cluster, Facts facts, Inventory inventory) {

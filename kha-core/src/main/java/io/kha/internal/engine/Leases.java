@@ -47,7 +47,13 @@ final class Leases {
      * @return the reason if another run holds a lock, or if the plan does not belong to the recipe; then no host is locked
      */
     static Optional<Refusal> take(
-            Plan plan, Graph graph, List<Host> more, Connections connections, Outages outages, Facts facts, Consumer<Event> listener)
+            Plan plan,
+            Graph graph,
+            List<Host> more,
+            Connections connections,
+            Outages outages,
+            Facts facts,
+            Consumer<Event> listener)
             throws InterruptedException {
         var missing = MissingSteps.refusal(plan, step -> graph.has(step.id()));
         if (missing.isPresent()) {
@@ -61,15 +67,21 @@ final class Leases {
         var groups = groups(plan, graph);
         groups.forEach(group -> hosts.addAll(group.hosts()));
         hosts.removeIf(host -> facts.leftOut(host) != null);
-        return take(hosts, plan.cluster(), connections, outages, facts, listener).or(() -> groups.stream()
-                .filter(Group::most)
-                .flatMap(group -> withoutMajority(group, connections, facts).stream())
-                .findFirst());
+        return take(hosts, plan.cluster(), connections, outages, facts, listener)
+                .or(() -> groups.stream()
+                        .filter(Group::most)
+                        .flatMap(group -> withoutMajority(group, connections, facts).stream())
+                        .findFirst());
     }
 
     /** Locks those of some hosts that answer. */
     static Optional<Refusal> take(
-            Collection<Host> hosts, Cluster cluster, Connections connections, Outages outages, Facts facts, Consumer<Event> listener)
+            Collection<Host> hosts,
+            Cluster cluster,
+            Connections connections,
+            Outages outages,
+            Facts facts,
+            Consumer<Event> listener)
             throws InterruptedException {
         var failures = new ArrayList<Refusal>();
         var locking = new Locking(cluster, connections, outages, facts, listener, failures);
@@ -92,7 +104,12 @@ final class Leases {
     }
 
     private record Locking(
-            Cluster cluster, Connections connections, Outages outages, Facts facts, Consumer<Event> listener, List<Refusal> failures) {
+            Cluster cluster,
+            Connections connections,
+            Outages outages,
+            Facts facts,
+            Consumer<Event> listener,
+            List<Refusal> failures) {
         /** Waits for the command that a cancelled or killed run has left. */
         void take(Host host, int tries) {
             outages.submit(host, connections.epoch(host), (epoch, trouble) -> {

@@ -230,7 +230,8 @@ final class Outages {
     private void reachMasters(Consumer<Boolean> then) {
         var masters = cluster.masters().stream()
                 .filter(answered::contains)
-                .filter(master -> connections.lockLost(master) || !connections.tasks().busy(master));
+                .filter(master ->
+                        connections.lockLost(master) || !connections.tasks().busy(master));
         reach(masters.toList(), then);
     }
 

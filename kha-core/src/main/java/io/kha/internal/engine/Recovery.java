@@ -20,7 +20,6 @@ final class Recovery {
     /** After so many breaks at one operation, further ones count as one outage, which has a timeout. */
     private static final int RECONNECTS = 3;
 
-
     private static final Duration BOOT = Duration.ofMinutes(15); // servers take their time
 
     private final Cluster cluster;
@@ -143,7 +142,9 @@ final class Recovery {
                 lookAgain(host, batch);
             } else if (refused.kind() == TransportException.Kind.BUSY && tries < Leases.BUSY_TRIES && failure.none()) {
                 listener.accept(new Event.Warned(
-                        lost.name(), step(batch), "waiting for the command that was running when the connection broke"));
+                        lost.name(),
+                        step(batch),
+                        "waiting for the command that was running when the connection broke"));
                 retake(lost, batch, tries + 1, otherwise);
             } else if (Leases.isHeld(refused)) {
                 giveUp(lost, batch, refused);

@@ -66,8 +66,9 @@ public final class Elf {
     /** Fails for a script with CRLF, such as a CNI plugin: executables are sent as they are. */
     void refuseCrlf() {
         if (LineEndings.isCrlfScript(head)) {
-            throw ErrorCode.INVALID_FILE.exception(program
-                    + " is a script with CRLF line endings, which Linux cannot run: save it with LF, and set eol=lf for it in .gitattributes");
+            throw ErrorCode.INVALID_FILE.exception(
+                    program
+                            + " is a script with CRLF line endings, which Linux cannot run: save it with LF, and set eol=lf for it in .gitattributes");
         }
     }
 

@@ -192,7 +192,8 @@ public final class InventoryReader implements AutoCloseable {
 
     void plugins(Map<String, Content.Local> programs, Path folder) throws IOException {
         try (var files = Files.walk(folder)) {
-            for (var file : files.filter(Files::isRegularFile).sorted(LocalPaths.ORDER).toList()) {
+            for (var file :
+                    files.filter(Files::isRegularFile).sorted(LocalPaths.ORDER).toList()) {
                 if (Elf.of(file).isProgram()) { // whether or not whoever packed it kept the execute bit
                     programs.put("cni/" + file.getFileName(), cache.content(file));
                 }

@@ -39,7 +39,10 @@ final class PackedCharts implements AutoCloseable {
             var files = new TreeMap<String, Path>();
             found.filter(Files::isRegularFile)
                     .forEach(file -> files.put(
-                            "chart/" + LocalPaths.withSlashes(folder.relativize(file).toString()), file));
+                            "chart/"
+                                    + LocalPaths.withSlashes(
+                                            folder.relativize(file).toString()),
+                            file));
             files.keySet().removeIf(name -> name.contains("/.git/") || name.endsWith("/.DS_Store"));
             for (var file : files.entrySet()) {
                 var entry = new TarArchiveEntry(file.getKey());

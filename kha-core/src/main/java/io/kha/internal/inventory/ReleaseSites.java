@@ -22,13 +22,17 @@ public final class ReleaseSites implements ReleaseSource {
     private final DownloadCache cache;
 
     public ReleaseSites(Path cache, Cluster cluster, Watcher watcher) {
-        this.cache = new DownloadCache(cache, withLogins(network(cluster), cluster.downloads().orElseThrow()), watcher);
+        this.cache = new DownloadCache(
+                cache, withLogins(network(cluster), cluster.downloads().orElseThrow()), watcher);
     }
 
     /** The proxy and the CAs of this machine. */
     public static Network network(Cluster cluster) {
         var network = Network.direct().in(Draft.of(cluster).downloadEnvironment());
-        return cluster.downloads().flatMap(Downloads::proxy).map(network::through).orElse(network);
+        return cluster.downloads()
+                .flatMap(Downloads::proxy)
+                .map(network::through)
+                .orElse(network);
     }
 
     private static Network withLogins(Network network, Downloads downloads) {

@@ -12,7 +12,8 @@ public record DownloadEnvironment(Map<String, String> variables) {
 
     public DownloadEnvironment {
         var kept = new HashMap<>(variables);
-        kept.entrySet().removeIf(it -> !it.getKey().matches(NAMES) || it.getValue().isBlank());
+        kept.entrySet()
+                .removeIf(it -> !it.getKey().matches(NAMES) || it.getValue().isBlank());
         variables = Map.copyOf(kept);
     }
 
@@ -21,7 +22,9 @@ public record DownloadEnvironment(Map<String, String> variables) {
         return Stream.of(names)
                 .flatMap(name -> Stream.concat(
                         Stream.of(name.toLowerCase(Locale.ROOT)).filter(variables::containsKey),
-                        variables.keySet().stream().filter(name::equalsIgnoreCase).sorted()))
+                        variables.keySet().stream()
+                                .filter(name::equalsIgnoreCase)
+                                .sorted()))
                 .findFirst();
     }
 

@@ -218,7 +218,9 @@ public final class KubeadmSettings {
             if (document.path("etcd").findPath("endpoints") instanceof ArrayNode list) {
                 var before = document.deepCopy();
                 if (document.at("/etcd/external/httpEndpoints") instanceof ArrayNode http && !http.isEmpty()) {
-                    var urls = http.equals(list) ? wanted : withSchemeAndPort(wanted, http.path(0).asText());
+                    var urls = http.equals(list)
+                            ? wanted
+                            : withSchemeAndPort(wanted, http.path(0).asText());
                     http.removeAll();
                     urls.forEach(http::add);
                 }

@@ -216,7 +216,8 @@ public final class ShellConnection implements Connection {
     private Lease lease(String holder, String how) throws TransportException, InterruptedException {
         String mark = mark();
         var script = new Script(mark, state).include("lease");
-        script.line("sec begin").call("lease", holder.replaceAll("\\p{Cntrl}", " "), how, overSshd || host.served() ? "yes" : "no");
+        script.line("sec begin")
+                .call("lease", holder.replaceAll("\\p{Cntrl}", " "), how, overSshd || host.served() ? "yes" : "no");
         Exchange exchange = start(script, mark, false);
         try {
             return ShellLease.take(host.name(), exchange, this::notBegun, limits.lease());

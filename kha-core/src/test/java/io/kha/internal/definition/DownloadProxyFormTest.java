@@ -19,27 +19,32 @@ class DownloadProxyFormTest {
     private static final HttpProxy PROXY = HttpProxy.at("http://proxy.test:3128");
 
     private static Cluster cluster(String more) {
-        return Definition.parse("name: a\nkubernetes: 1.36.2\nmasters: [10.0.0.1]\nnetwork: {bridge: 10.244.0.0/16}\n" + more);
+        return Definition.parse(
+                "name: a\nkubernetes: 1.36.2\nmasters: [10.0.0.1]\nnetwork: {bridge: 10.244.0.0/16}\n" + more);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "",
-        "downloads: {}",
-        "programs: present\ndownloads: {}",
-        "downloads: {sites: {github.com: 'https://m.test'}, versions: {etcd: 3.6.13}}",
-        "system: {proxy: 'http://hosts.test:3128'}"
-    })
+    @ValueSource(
+            strings = {
+                "",
+                "downloads: {}",
+                "programs: present\ndownloads: {}",
+                "downloads: {sites: {github.com: 'https://m.test'}, versions: {etcd: 3.6.13}}",
+                "system: {proxy: 'http://hosts.test:3128'}"
+            })
     void aProxyChangesNeither(String more) {
         var plain = cluster(more);
         var form = NormalForm.of(plain, Inventory.EMPTY);
-        for (var proxy : List.of(PROXY, PROXY.user("me").password(Secret.of("hidden")).noProxy("a.test"))) {
-            var behind = plain.with(c -> c.downloads(d -> d.proxy(proxy)).downloadEnvironment(Map.of("HTTPS_PROXY", "p:1")));
+        for (var proxy :
+                List.of(PROXY, PROXY.user("me").password(Secret.of("hidden")).noProxy("a.test"))) {
+            var behind =
+                    plain.with(c -> c.downloads(d -> d.proxy(proxy)).downloadEnvironment(Map.of("HTTPS_PROXY", "p:1")));
             assertEquals(NormalForm.digest(plain), NormalForm.digest(behind));
             assertEquals(form, NormalForm.of(behind, Inventory.EMPTY));
             var earlier = NormalForm.yaml(Draft.of(behind), Sources.NONE);
             assertTrue(earlier.contains("proxy.test"));
-            assertTrue(new NormalForm(earlier, Map.of(), Map.of()).withoutProxy().matches(form));
+            assertTrue(
+                    new NormalForm(earlier, Map.of(), Map.of()).withoutProxy().matches(form));
         }
         var recorded = Definition.parse(form.yaml());
         assertEquals(plain.downloads(), recorded.downloads());

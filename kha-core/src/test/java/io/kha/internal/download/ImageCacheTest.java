@@ -275,7 +275,12 @@ class ImageCacheTest {
             var company = Network.direct()
                     .in(new DownloadEnvironment(variables))
                     .login(URI.create("https://site.test"), Registry.LOGIN);
-            assertEquals(digest, cache(company).pull("site.test/company:1", AMD64).get("amd64").digest());
+            assertEquals(
+                    digest,
+                    cache(company)
+                            .pull("site.test/company:1", AMD64)
+                            .get("amd64")
+                            .digest());
         }
     }
 

@@ -36,8 +36,11 @@ class ProxyVariablesTest {
     void lowerCaseWins_andAllProxyIsTheDefault() {
         assertEquals(
                 Map.of("HTTPS_PROXY", "http://a:1", "HTTP_PROXY", "http://c:1", "NO_PROXY", ""),
-                in(Map.of("https_proxy", "a:1", "HTTPS_PROXY", "b:1", "http_proxy", "", "All_Proxy", "c:1")).environment());
-        assertTrue(in(Map.of("HTTPS_PROXY", "a:1")).proxyFor(URI.create("http://a.test")).isEmpty());
+                in(Map.of("https_proxy", "a:1", "HTTPS_PROXY", "b:1", "http_proxy", "", "All_Proxy", "c:1"))
+                        .environment());
+        assertTrue(in(Map.of("HTTPS_PROXY", "a:1"))
+                .proxyFor(URI.create("http://a.test"))
+                .isEmpty());
     }
 
     @ParameterizedTest
@@ -68,7 +71,8 @@ class ProxyVariablesTest {
             var built = new StringBuilder();
             random.ints(random.nextInt(9), 0, letters.length()).forEach(at -> built.append(letters.charAt(at)));
             var text = built.toString();
-            var proxy = in(Map.of("HTTPS_PROXY", "me:" + Urls.escaped(text) + "@p:1")).proxyFor(server);
+            var proxy = in(Map.of("HTTPS_PROXY", "me:" + Urls.escaped(text) + "@p:1"))
+                    .proxyFor(server);
             assertEquals(text, proxy.orElseThrow().password().orElseThrow().revealText());
             var odd = in(Map.of("HTTP_PROXY", text, "HTTPS_PROXY", "p:1", "NO_PROXY", text));
             assertDoesNotThrow(() -> odd.environment() + " " + odd.proxyFor(server), text);

@@ -74,13 +74,16 @@ class RoutesTest {
                 var closed = closedPort()) {
             var url = URI.create("https://127.0.0.1:" + closed.getLocalPort() + "/a.yaml");
             var cluster = definition(url)
-                    .downloadEnvironment(Map.of("https_proxy", "me:hidden@127.0.0.1:" + proxy.port(), "SSL_CERT_FILE", caFile()))
+                    .downloadEnvironment(
+                            Map.of("https_proxy", "me:hidden@127.0.0.1:" + proxy.port(), "SSL_CERT_FILE", caFile()))
                     .read()
                     .with(c -> c.kubernetes("1.36.3"));
             assertEquals(TEXT, cluster.network().manifest().orElseThrow());
             var network = ReleaseSites.network(cluster);
             assertEquals(TEXT, read(network, url));
-            assertEquals("Basic " + Get.basic("me", Secret.of("hidden")), proxy.headers("proxy-authorization").get(0));
+            assertEquals(
+                    "Basic " + Get.basic("me", Secret.of("hidden")),
+                    proxy.headers("proxy-authorization").get(0));
             assertFalse(network.toString().contains("hidden"));
         }
     }
@@ -107,9 +110,11 @@ class RoutesTest {
         try (var site = Site.http(r -> r.send(200, r.path().endsWith(".sha256") ? digest : TEXT));
                 var proxy = Site.http(r -> r.send(status, "<html><body>Blocked</body></html>"))) {
             var address = proxy.at("").toString();
-            for (var wanted : List.of(Wanted.pinned(site.at("/a"), digest), Wanted.listed(site.at("/a"), site.at("/a.sha256")))) {
+            for (var wanted :
+                    List.of(Wanted.pinned(site.at("/a"), digest), Wanted.listed(site.at("/a"), site.at("/a.sha256")))) {
                 proxy.requests.clear();
-                var cache = new DownloadCache(Files.createTempDirectory(folder, ""), in("http_proxy", address), Watcher.NONE);
+                var cache = new DownloadCache(
+                        Files.createTempDirectory(folder, ""), in("http_proxy", address), Watcher.NONE);
                 assertEquals(TEXT, Files.readString(cache.fetch(wanted).file()));
                 assertEquals(1, proxy.requests.size());
             }
@@ -126,7 +131,8 @@ class RoutesTest {
             assertEquals(TEXT, read(network, site.at("/a")));
             var e = assertThrows(KhaException.class, () -> read(network, site.at("/b")));
             assertEquals(site.at("/b"), DownloadCache.missing(e).orElseThrow());
-            assertTrue(e.getMessage().contains(start.startsWith("http") ? "environment's proxy" : "ignored HTTPS_PROXY"));
+            assertTrue(
+                    e.getMessage().contains(start.startsWith("http") ? "environment's proxy" : "ignored HTTPS_PROXY"));
             assertFalse(e.getMessage().contains("hidden"), e::getMessage);
         }
     }
@@ -137,7 +143,8 @@ class RoutesTest {
                 var site = Site.https(r -> r.send(302, "", "Location: " + store.at("/a")));
                 var proxy = Site.http(r -> r.send(403, ""))) {
             var address = proxy.at("").toString();
-            var network = QUICK.in(new DownloadEnvironment(Map.of("HTTPS_PROXY", address, "NO_PROXY", "127.0.0.1:" + site.port())));
+            var network = QUICK.in(
+                    new DownloadEnvironment(Map.of("HTTPS_PROXY", address, "NO_PROXY", "127.0.0.1:" + site.port())));
             assertEquals(TEXT, read(network, site.at("/a")));
             assertEquals(List.of("127.0.0.1:" + store.port()), proxy.headers("host"));
             refused(() -> read(network.through(HttpProxy.at(address)), site.at("/a")), "status 403");
@@ -171,7 +178,8 @@ class RoutesTest {
                 return !notices.isEmpty();
             }
         };
-        try (var site = Site.http(r -> r.send(429, "", "Retry-After: " + after, "Date: Fri, 31 Dec 1999 23:58:00 GMT"))) {
+        try (var site =
+                Site.http(r -> r.send(429, "", "Retry-After: " + after, "Date: Fri, 31 Dec 1999 23:58:00 GMT"))) {
             refused(() -> new Transfers(QUICK, watcher).read(site.at("/a"), 1), "was cancelled");
             assertEquals(List.of("waiting 60 s to download " + site.at("/a") + ", as the server asks"), notices);
         }

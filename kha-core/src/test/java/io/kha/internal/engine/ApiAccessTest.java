@@ -107,7 +107,8 @@ class ApiAccessTest {
                     });
         };
         var recipe = Recipe.of(List.of(Placement.onApi(GivenApi.object("/a"))));
-        try (var kha = Kha.over(hosts, o -> o.executor(Runnable::run).api(api).recipe(recipe).reconnectTimeout(Duration.ZERO))) {
+        try (var kha = Kha.over(
+                hosts, o -> o.executor(Runnable::run).api(api).recipe(recipe).reconnectTimeout(Duration.ZERO))) {
             kha.apply(kha.plan(bench.cluster)).orThrow();
         }
         assertEquals(3, api.mastersWithKubeconfig.get(0), "what is only read may go through any master that answers");
@@ -143,7 +144,8 @@ class ApiAccessTest {
             var plan = kha.plan(bench.cluster);
             api.answering = () -> {
                 if (bench.fleet.clock().instant().isBefore(back)) {
-                    bench.fleet.failAlways(point -> bench.fleet.clock().instant().isBefore(back), Fault.lostBefore());
+                    bench.fleet.failAlways(
+                            point -> bench.fleet.clock().instant().isBefore(back), Fault.lostBefore());
                     throw new TransportException(Kind.UNREACHABLE, "kubernetes-api", "the tunnel broke");
                 }
             };
@@ -162,7 +164,9 @@ class ApiAccessTest {
             api.answering = () -> {
                 throw new TransportException(Kind.UNREACHABLE, "kubernetes-api", "connection refused");
             };
-            assertEquals(ErrorCode.API_UNAVAILABLE, kha.apply(plan).diagnostics().get(0).code());
+            assertEquals(
+                    ErrorCode.API_UNAVAILABLE,
+                    kha.apply(plan).diagnostics().get(0).code());
         }
         assertEquals(start, bench.fleet.clock().instant());
     }

@@ -323,7 +323,8 @@ class ApplyTest {
             bench.fleet.failAt(p -> p.kind() == Point.Kind.LEASE && p.host().equals("m2"), Failure.lostBefore());
         }
         var recipe = Recipe.of(List.of(on("m1", first), on("m2", second).after("first")));
-        try (var kha = Kha.over(bench.fleet, o -> o.executor(Runnable::run).recipe(recipe).reconnectTimeout(Duration.ZERO))) {
+        try (var kha = Kha.over(
+                bench.fleet, o -> o.executor(Runnable::run).recipe(recipe).reconnectTimeout(Duration.ZERO))) {
             kha.apply(kha.plan(bench.cluster), event -> {
                         if (event instanceof Event.Proven proven
                                 && proven.host().equals("m1")) {

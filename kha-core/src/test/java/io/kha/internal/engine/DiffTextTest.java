@@ -30,7 +30,8 @@ class DiffTextTest {
     void otherLineEndingsAreNamed() {
         assertEquals(List.of("  only line endings differ: CRLF -> LF"), diff("a\r\nb\r\n", "a\nb\n"));
         assertEquals(List.of("  only line endings differ: LF -> LF and CRLF"), diff("a\nb\n", "a\nb\r\n"));
-        assertEquals(List.of("  only line endings differ: LF (none after the last line) -> LF"), diff("a\nb", "a\nb\n"));
+        assertEquals(
+                List.of("  only line endings differ: LF (none after the last line) -> LF"), diff("a\nb", "a\nb\n"));
         assertEquals(List.of("  only line endings differ: none -> LF"), diff("a", "a\n"));
         assertEquals(List.of(), diff("a\r\n", "a\r\n"));
     }

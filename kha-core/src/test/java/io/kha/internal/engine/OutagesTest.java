@@ -73,7 +73,8 @@ class OutagesTest {
 
     private void downAt(String path, int seconds) {
         fleet.failAt(
-                point -> point.op() instanceof Op.WriteFile write && write.path().equals(path) && down(seconds),
+                point ->
+                        point.op() instanceof Op.WriteFile write && write.path().equals(path) && down(seconds),
                 Fault.lostBefore());
     }
 
@@ -84,7 +85,10 @@ class OutagesTest {
     }
 
     private static ErrorCode code(Outcome outcome) {
-        return assertInstanceOf(Outcome.Failed.class, outcome).diagnostics().get(0).code();
+        return assertInstanceOf(Outcome.Failed.class, outcome)
+                .diagnostics()
+                .get(0)
+                .code();
     }
 
     @ParameterizedTest
@@ -111,8 +115,10 @@ class OutagesTest {
         IntStream.range(0, 6).forEach(i -> downAt("/etc/" + i, 120));
         apply().orThrow();
         var waiting = "m1: connection: WARNING: waiting up to 120 s for a connection: the VPN is down";
-        assertEquals(6, events.stream().map(Event::toString).filter(waiting::equals).count(), events::toString);
-        assertEquals(6, events.stream().filter(Event.Reconnected.class::isInstance).count());
+        assertEquals(
+                6, events.stream().map(Event::toString).filter(waiting::equals).count(), events::toString);
+        assertEquals(
+                6, events.stream().filter(Event.Reconnected.class::isInstance).count());
     }
 
     @Test
@@ -192,6 +198,8 @@ class OutagesTest {
     void aClockThatStandsStillEndsTheBackoffToo() {
         var backoff = new Backoff(start, Duration.ofSeconds(30));
         var pauses = IntStream.range(0, 20).boxed().flatMap(i -> backoff.next(start).stream());
-        assertEquals(List.of(1L, 2L, 4L, 8L, 10L, 5L), pauses.map(Duration::toSeconds).toList());
+        assertEquals(
+                List.of(1L, 2L, 4L, 8L, 10L, 5L),
+                pauses.map(Duration::toSeconds).toList());
     }
 }

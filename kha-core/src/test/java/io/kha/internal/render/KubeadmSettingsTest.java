@@ -45,7 +45,8 @@ class KubeadmSettingsTest {
         var stored = "{kind: ClusterConfiguration, etcd: {external: {endpoints: ['%s'], httpEndpoints: ['%s']}}}"
                 .formatted(endpoint, http);
         var changed = KubeadmSettings.withEtcdEndpoints(stored, wanted).orElseThrow();
-        var external = KubeadmSettings.byKind(changed).get("ClusterConfiguration").at("/etcd/external");
+        var external =
+                KubeadmSettings.byKind(changed).get("ClusterConfiguration").at("/etcd/external");
         assertEquals("[\"" + wanted.get(0) + "\"]", external.path("endpoints").toString());
         assertEquals("[\"" + expected + "\"]", external.path("httpEndpoints").toString());
         assertTrue(KubeadmSettings.withEtcdEndpoints(changed, wanted).isEmpty());

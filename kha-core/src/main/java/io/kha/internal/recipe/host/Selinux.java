@@ -83,7 +83,8 @@ public final class Selinux extends NamedStep implements Reviewer {
 
     @Override
     public Review review() {
-        return new Review(Topic.PACKAGES, plan -> Lists.concat(confinedKubelets(plan.fleet()), Fapolicyd.warnings(plan.fleet())));
+        return new Review(
+                Topic.PACKAGES, plan -> Lists.concat(confinedKubelets(plan.fleet()), Fapolicyd.warnings(plan.fleet())));
     }
 
     /** No refusal, because a host may have a policy of its user's. */

@@ -50,7 +50,9 @@ public final class AuthoritiesPlaced extends NamedStep {
             var given = ca.given(fleet.cluster());
             given.ifPresent(g -> {
                 var written = Content.of(CaFiles.read(g).certificate()).sha256();
-                CaFiles.digests(g).stream().filter(copy -> !copy.equals(written)).forEach(present::remove);
+                CaFiles.digests(g).stream()
+                        .filter(copy -> !copy.equals(written))
+                        .forEach(present::remove);
                 present.putIfAbsent(written, seen.host());
             });
             if (present.size() > 1 && !differsByRotation(ca, fleet)) {

@@ -124,8 +124,7 @@ public enum CaFiles {
     /** The given CA, unless the masters have another one, which a rotation has yet to replace. */
     private Optional<Authority> givenInUse(Fleet fleet) {
         return given(fleet.cluster())
-                .filter(it -> present(fleet).isEmpty()
-                        || digests(it).stream().anyMatch(present(fleet)::containsKey));
+                .filter(it -> present(fleet).isEmpty() || digests(it).stream().anyMatch(present(fleet)::containsKey));
     }
 
     /** Makes certificates with the kind of keys that the definition asks for. */
@@ -154,7 +153,8 @@ public enum CaFiles {
             var given = givenInUse(fleet);
             if (given.isPresent()
                     && RotationNote.of(fleet).isEmpty()) { // a rotation decides when the given CA begins to sign
-                return CertificateAuthority.of(given.get().certificate(), asOnMasters(given.get().key(), fleet));
+                return CertificateAuthority.of(
+                        given.get().certificate(), asOnMasters(given.get().key(), fleet));
             }
             var keeper = masterWithKey(fleet);
             if (keeper.isPresent()) {

@@ -126,7 +126,8 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             var own = restore.contents().keys().get(ca.certificate());
             if (own != null
                     && ca.given(cluster)
-                            .filter(given -> !CaFiles.digests(given).contains(Content.of(own).sha256()))
+                            .filter(given -> !CaFiles.digests(given)
+                                    .contains(Content.of(own).sha256()))
                             .isPresent()) {
                 reasons.add(
                         "the definition gives another CA than the backup's " + ca.certificate(),

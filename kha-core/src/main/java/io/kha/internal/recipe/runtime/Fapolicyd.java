@@ -20,9 +20,10 @@ public final class Fapolicyd {
                 .toList();
         return hosts.isEmpty()
                 ? List.of()
-                : List.of(Problem.warning(
-                        String.join(", ", hosts),
-                        "fapolicyd is active. It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\"",
-                        "make sure that the rules in /etc/fapolicyd/rules.d allow them; or run `systemctl disable --now fapolicyd`"));
+                : List.of(
+                        Problem.warning(
+                                String.join(", ", hosts),
+                                "fapolicyd is active. It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\"",
+                                "make sure that the rules in /etc/fapolicyd/rules.d allow them; or run `systemctl disable --now fapolicyd`"));
     }
 }

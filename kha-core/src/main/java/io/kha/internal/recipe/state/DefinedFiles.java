@@ -127,7 +127,9 @@ public final class DefinedFiles {
 
     /** Whether a file that kha did not write may be taken over: it has the definition's content, apart from line endings. */
     public static boolean mayTakeOver(Seen seen, String path, ConfigFile file) {
-        return seen.get(read(path, file)).sha256().equals(original(seen, path, file).sha256());
+        return seen.get(read(path, file))
+                .sha256()
+                .equals(original(seen, path, file).sha256());
     }
 
     private static Content original(Seen seen, String path, ConfigFile file) {
