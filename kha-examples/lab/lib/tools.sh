@@ -19,9 +19,13 @@ compiled() { echo "$(layer tools)/$1"; }
 
 # exec_nspawn ARGUMENT..: replaces the calling shell, in the lab's network.
 exec_nspawn() {
-    local tools libraries; tools=$(layer tools)
+    local tools libraries with_id=(); tools=$(layer tools)
     libraries=$(printf '%s:' {"$tools","$(layer base)"}/$base_libraries{,/systemd})
     local loader=$tools/$base_libraries/ld-linux-x86-64.so.2 # is there if libc6-dev has brought a newer libc
     [ -e "$loader" ] || loader=$(base_loader)
-    exec nsenter --net="$network_namespace" "$loader" --inhibit-cache --library-path "${libraries%:}" "$tools/usr/bin/systemd-nspawn" "$@"
+    # nspawn derives MAC addresses from the machine's id, which a machine without systemd lacks.
+    # shellcheck disable=SC2016 # for the inner shell
+    grep -qsE '^[0-9a-f]{32}$' /etc/machine-id ||
+        with_id=(unshare --mount --propagation slave sh -c 'mount --bind "$0" /etc && exec "$@"' "$(layer base)/etc")
+    exec nsenter --net="$network_namespace" "${with_id[@]}" "$loader" --inhibit-cache --library-path "${libraries%:}" "$tools/usr/bin/systemd-nspawn" "$@"
 }
