@@ -57,7 +57,8 @@ final class ControlMasters {
         try {
             var config = SshRun.of(program, given, Purpose.CONFIGURATION, FOR_A_PERSON);
             if (!config.succeeded()) {
-                throw config.failure(Kind.REFUSED, host, login, program);
+                boolean offline = config.output().contains("Could not resolve host"); // for CanonicalizeHostname
+                throw config.failure(offline ? Kind.UNREACHABLE : Kind.REFUSED, host, login, program);
             }
             arguments = adjusted(given, config);
             boolean proxied = config.line("proxy(jump|command) .*").isPresent();

@@ -126,7 +126,15 @@ final class SshProgram implements AutoCloseable {
 
     /** Without anybody to ask, ssh would send empty passwords, which can lock an account. */
     boolean canAsk() {
-        return multiplexes && (environment.containsKey("SSH_ASKPASS") || show(""));
+        return multiplexes && (usesAskpass(environment) || show(""));
+    }
+
+    /** A profile may set SSH_ASKPASS for every session, but ssh runs it only with a display or when forced. */
+    static boolean usesAskpass(Map<String, String> environment) {
+        var require = environment.getOrDefault("SSH_ASKPASS_REQUIRE", "");
+        boolean named = !environment.getOrDefault("SSH_ASKPASS", "").isEmpty();
+        boolean display = !environment.getOrDefault("DISPLAY", "").isEmpty();
+        return named && (require.equalsIgnoreCase("force") || (display && !require.equalsIgnoreCase("never")));
     }
 
     /** Writes to the terminal on which ssh asks, and returns whether there is one. */

@@ -66,7 +66,8 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                     shown = text.length();
                 }
             }
-            succeeded = process.isAlive() || process.exitValue() != 255;
+            boolean hasRemoteStatus = purpose != Purpose.CONFIGURATION && !program.multiplexes;
+            succeeded = process.isAlive() || (hasRemoteStatus ? process.exitValue() != 255 : process.exitValue() == 0);
             return new SshRun(process, arguments, succeeded, read(log));
         } finally {
             if (process.isAlive()) {
@@ -115,7 +116,7 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
             return Kind.AUTHENTICATION;
         }
         var lasting = "(Unable to negotiate .*|.*administratively prohibited.*|.*bad configuration options"
-                + "|\\S*sh: .*(?:not found|No such file or directory|Permission denied)|zsh:\\d+: .*)";
+                + "|(?!ssh:)\\S*sh: .*(?:not found|No such file or directory|Permission denied)|zsh:\\d+: .*)";
         return line(lasting).isPresent() ? Kind.REFUSED : Kind.UNREACHABLE;
     }
 
@@ -135,7 +136,7 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                                 ? check
                                 : check + "; a password, passphrase or second factor needs "
                                         + (program.multiplexes
-                                                ? "a terminal or SSH_ASKPASS"
+                                                ? "a terminal, or SSH_ASKPASS with SSH_ASKPASS_REQUIRE=force"
                                                 : "WSL, because OpenSSH for Windows cannot share a connection");
                     default -> check;
                 };

@@ -335,6 +335,21 @@ class SystemSshTest extends WithSshd {
         }
     }
 
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"'', ''", "'', prefer", "'', force", ":0, ''", ":0, never"})
+    void askpass_counts_only_where_ssh_runs_it(String display, String require) throws Exception {
+        try (var hosts = server("m1", TWO_FACTORS)) {
+            ssh().close(); // writes the askpass program
+            var askpass = folder.resolve("askpass").toString();
+            var environment = Map.of("SSH_ASKPASS", askpass, "DISPLAY", display, "SSH_ASKPASS_REQUIRE", require);
+            var client = new ProcessBuilder("setsid", "-w", "ssh", "-nF" + folder.resolve("config"), "m1", "true");
+            client.environment().clear();
+            client.environment().putAll(environment);
+            assertEquals(client.start().waitFor() == 0, SshProgram.usesAskpass(environment));
+        }
+    }
+
     @Test
     void without_multiplexing_nobody_is_asked() throws Exception {
         try (var hosts = server("m1", TWO_FACTORS);
@@ -350,6 +365,31 @@ class SystemSshTest extends WithSshd {
         try (var hosts = server("m1");
                 var ssh = ssh(line)) {
             refused(Kind.REFUSED, ssh, M1);
+        }
+    }
+
+    /** What ssh says without a VPN: a firewall blocks the connection, or {@code ssh -G} finds no canonical name. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ProxyCommand sh -c 'echo ssh: connect to host m1 port 22: Permission denied >&2'",
+                "ProxyCommand false\nCanonicalizeHostname always\nCanonicalizeFallbackLocal no"
+            })
+    void a_lost_network_is_no_mistake_in_the_configuration(String lines) throws Exception {
+        try (var ssh = ssh("Host m1", lines)) {
+            var e = refused(Kind.UNREACHABLE, ssh, M1);
+            assertTrue(e.getMessage().contains("ssh failed: ssh: "), e.getMessage());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_client_that_cannot_start_is_quoted_and_not_retried(boolean multiplexes) throws Exception {
+        var client = Files.writeString(folder.resolve("ssh"), "#!/bin/sh\necho libcrypto is missing >&2; exit 127\n");
+        assertTrue(client.toFile().setExecutable(true));
+        try (var ssh = Ssh.system(new SystemSsh(Map.of("PATH", folder + ":/usr/bin:/bin"), multiplexes))) {
+            var e = refused(Kind.REFUSED, ssh, M1);
+            assertTrue(e.getMessage().contains("libcrypto is missing"), e.getMessage());
         }
     }
 
