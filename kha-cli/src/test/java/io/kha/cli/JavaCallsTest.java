@@ -43,6 +43,7 @@ class JavaCallsTest {
             "ContentCodec Map.of(",
             "ControllerRoll Kha.verify",
             "Decision Decision.satisfied(",
+            "Get System.getenv(", // the command always passes its environment
             "InventoryReader DefinitionFiles.read(",
             "Kha resetCluster", // the names of calls in events
             "Kha resetHosts",
