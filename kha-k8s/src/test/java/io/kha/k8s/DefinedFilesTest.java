@@ -244,6 +244,15 @@ class DefinedFilesTest {
     }
 
     @Test
+    void verifySaysWhenOnlyLineEndingsDiffer() {
+        var master = running(FULL);
+        master.write(RESOLVER, master.text(RESOLVER).replace("\n", "\r\n"));
+        assertEquals(
+                List.of(RESOLVER + " has CRLF line endings instead of LF, and is otherwise as defined"),
+                kha.verify(FULL).findings().stream().map(Finding::what).toList());
+    }
+
+    @Test
     void aPlanDoesNotShowTheSecretThatATextReplaces() {
         running(FULL);
         Function<ConfigFile, Cluster> with = file -> FULL.with(c -> c.system(s -> s.file("/etc/own/login", file)));

@@ -66,8 +66,9 @@ final class SavedPlanCheck {
                     ErrorCode.OTHER_DEFINITION,
                     saved.cluster().name(),
                     "plan",
-                    "the plan was saved for another definition: " + difference(saved, edits.get()),
-                    "apply it with the definition that it was made for, or plan again with this one"));
+                    otherBuild(saved) + "the plan was saved for another definition: " + difference(saved, edits.get()),
+                    // Always said, because builds without a commit cannot be told apart.
+                    "plan again with this definition. If it is unchanged, another version of kha read its files differently, such as their CRLF line endings"));
         }
         var missing = MissingSteps.refusal(saved, step -> planner.ops(step).isPresent());
         if (missing.isPresent()) {

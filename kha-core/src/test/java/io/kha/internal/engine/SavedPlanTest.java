@@ -258,6 +258,20 @@ class SavedPlanTest {
     }
 
     @Test
+    void anotherBuildsDigestOfTheDefinitionCallsForANewPlan() {
+        var step = on("m1", file("/opt/a", "x"));
+        try (var kha = bench.kha(step)) {
+            var json = kha.plan(bench.cluster.with(c -> c.system(s -> s.modules("dm_crypt"))))
+                    .toJson()
+                    .replace(Build.current().toString(), "0.1.0 (0123abcd, 2026-01-02)");
+            var failure = assertInstanceOf(Outcome.Failed.class, apply(json, e -> {}, step))
+                    .failure();
+            assertTrue(failure.said().contains("comes from kha 0.1.0 (0123abcd"), failure::said);
+            assertTrue(failure.remedy().startsWith("plan again"), failure::remedy);
+        }
+    }
+
+    @Test
     void aRefusalNamesAnotherBuildThatSavedIt() {
         var json = saved(CURIOUS).replace(Build.current().toString(), "0.1.0 (0123abcd, 2026-01-02)");
         answers.set(0, "two");

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
+import io.kha.ConfigFile;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
@@ -62,10 +63,7 @@ public final class DefinedFilesCheck extends NamedCheck {
             var seen = fleet.seen(host);
             DefinedFiles.of(host, cluster).forEach((path, file) -> {
                 if (!DefinedFiles.has(seen, path, file)) {
-                    var how = seen.get(DefinedFiles.read(path, file)).exists()
-                            ? " has another content, mode or owner than defined"
-                            : " is missing";
-                    findings.add(error(host.name(), path + how, "apply the definition"));
+                    findings.add(error(host.name(), path + difference(seen, path, file), "apply the definition"));
                 }
             });
             if (cluster.masters().contains(host)) {
@@ -87,6 +85,15 @@ public final class DefinedFilesCheck extends NamedCheck {
             }
         }
         return Symptom.differences(findings);
+    }
+
+    private static String difference(Seen seen, String path, ConfigFile file) {
+        if (!seen.get(DefinedFiles.read(path, file)).exists()) {
+            return " is missing";
+        }
+        return DefinedFiles.differsInLineEndings(seen, path, file)
+                ? " has CRLF line endings instead of LF, and is otherwise as defined"
+                : " has another content, mode or owner than defined";
     }
 
     private static boolean hasItsFiles(Component program, Seen seen, Cluster cluster) {

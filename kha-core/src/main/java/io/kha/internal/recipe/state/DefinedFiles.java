@@ -110,6 +110,12 @@ public final class DefinedFiles {
         return NeededOps.file(seen, path, file.mode(), file.content()).isEmpty();
     }
 
+    /** For a file that differs: whether CRLF on the host is the only difference. */
+    public static boolean differsInLineEndings(Seen seen, String path, ConfigFile file) {
+        return NeededOps.file(seen, path, file.mode(), original(seen, path, file))
+                .isEmpty();
+    }
+
     /** A secret of the user as the content of an operation. A saved plan has no digest of it, with which it could be guessed. */
     public static Content withoutDigest(Content secret, Fleet fleet) {
         return fleet.cells().content(WITHHELD, none -> secret);
