@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,13 @@ public final class DefinitionFiles {
     public DefinitionFiles downloadEnvironment(Map<String, String> variables) {
         return new DefinitionFiles(
                 files, secrets, wording, new DownloadEnvironment(Given.strings("variables", variables)));
+    }
+
+    /** The same, with a listener that gets a line when a manifest's download waits for its server or bypasses the proxy. */
+    public DefinitionFiles downloadEnvironment(Map<String, String> variables, Consumer<? super String> notices) {
+        Objects.requireNonNull(notices, "notices");
+        return new DefinitionFiles(
+                files, secrets, wording, new DownloadEnvironment(Given.strings("variables", variables), notices));
     }
 
     /** Reads the cluster. */

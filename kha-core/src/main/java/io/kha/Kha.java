@@ -213,7 +213,7 @@ public final class Kha implements AutoCloseable {
         }
 
         /**
-         * Sets how long an apply keeps trying to reach a host or the Kubernetes API, for each outage. The default is two minutes. With
+         * Sets how long an apply or {@link Kha#planStage} keeps trying to reach a host or the Kubernetes API, for each outage. The default is two minutes. With
          * zero, it reconnects without waiting. Other calls, such as {@code plan} and {@code verify}, do not wait for this time.
          *
          * @throws IllegalArgumentException if the time is negative
@@ -266,6 +266,15 @@ public final class Kha implements AutoCloseable {
      */
     public List<Cluster> stages(Cluster cluster) {
         return calls.read("stages", cluster, it -> it.stages(cluster));
+    }
+
+    /**
+     * Like {@link #plan}, for one of the {@link #stages} of an upgrade that is under way. Waits up to {@link Builder#reconnectTimeout} for
+     * hosts, their DNS names and downloads, and tells the {@link Builder#listener listeners} with an {@link Event.Warned}.
+     */
+    @CheckReturnValue
+    public Plan planStage(Cluster stage, String... absent) {
+        return planned("plan", stage, it -> it.planStage(stage, recipe, absent));
     }
 
     /**

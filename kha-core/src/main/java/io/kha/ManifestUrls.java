@@ -67,22 +67,42 @@ final class ManifestUrls {
 
     /** Only the JDK's client follows Java's proxy properties, and only ours the environment. */
     private static GivenManifest byEitherClient(URI url, Network network) {
+        var watcher = watcher(network);
         if (network.hasEnvironmentProxy() && !Network.hasJavaProxy(url)) {
             var ours = download(url, () -> network);
             if (ours.trouble().isEmpty() || ours.code() == ErrorCode.INTERRUPTED) {
                 return ours;
             }
-            var jdks = GivenManifest.download(url);
-            return jdks.trouble().isEmpty() ? jdks : ours;
+            var jdks = GivenManifest.download(url, Optional::empty, watcher::notice);
+            if (!jdks.trouble().isEmpty()) {
+                return ours;
+            }
+            network.bypassed(url).ifPresent(watcher::notice);
+            return jdks;
         }
-        var jdks = GivenManifest.download(url, network::systemTrust);
-        return jdks.trouble().isEmpty() || !network.hasEnvironmentProxy() ? jdks : download(url, () -> network);
+        var jdks = GivenManifest.download(url, network::systemTrust, watcher::notice);
+        if (!jdks.trouble().isEmpty() && network.hasEnvironmentProxy()) {
+            return download(url, () -> network);
+        }
+        return GivenManifest.isDownloadFailure(jdks.trouble())
+                ? new GivenManifest(jdks.source(), "", jdks.trouble() + network.proxyNote(url), jdks.code())
+                : jdks;
+    }
+
+    private static Watcher watcher(Network network) {
+        return new Watcher() {
+            @Override
+            public void notice(String text) {
+                network.machine().ifPresent(it -> it.notices().accept(text));
+            }
+        };
     }
 
     /** The proxy is not checked yet, so making the network can fail too. */
     private static GivenManifest download(URI url, Supplier<Network> network) {
         try {
-            var transfers = new Transfers(network.get(), Watcher.NONE);
+            var route = network.get();
+            var transfers = new Transfers(route, watcher(route));
             return GivenManifest.of(url.toString(), transfers.read(url, GivenManifest.LIMIT), "");
         } catch (KhaException e) {
             return new GivenManifest(url.toString(), "", String.valueOf(e.getMessage()), e.code());

@@ -24,7 +24,14 @@ import java.util.function.UnaryOperator;
 
 /** Replaces the DNS names of a cluster's hosts by addresses, which are all that steps and checks ever see. */
 final class Resolution {
+    private static final String UNANSWERED = "does not resolve";
+
     private Resolution() {}
+
+    /** Whether names had no address, which is also how an unreachable DNS server looks. */
+    static boolean isUnanswered(KhaException e) {
+        return e.diagnostics().stream().anyMatch(it -> it.what().endsWith(UNANSWERED));
+    }
 
     /** Asks the transport, in a way that an interrupt ends. */
     static Function<String, List<String>> by(Transport transport) {
@@ -96,7 +103,7 @@ final class Resolution {
 
     private static Optional<String> trouble(List<String> answers, List<String> usable, String family) {
         if (answers.isEmpty()) {
-            return Optional.of("does not resolve");
+            return Optional.of(UNANSWERED);
         }
         var resolves = "resolves to " + Shown.plain(String.join(", ", usable.isEmpty() ? answers : usable));
         if (usable.size() != 1) {

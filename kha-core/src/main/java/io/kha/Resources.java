@@ -228,6 +228,16 @@ final class Resources implements AutoCloseable {
         return inventories.plan(resolved, progress, files -> ordinary(resolved, recipe, files, names));
     }
 
+    Plan planStage(Cluster stage, Recipe recipe, String... absent) throws InterruptedException {
+        var retries = engine.localRetries(stage, reconnectTimeout, listener);
+        var resolved = retries.run(() -> resolved(stage), Resolution::isUnanswered);
+        var names = HostNames.of(resolved, absent);
+        engine.waitOutOutages(resolved, names, reconnectTimeout, listener);
+        return retries.run(
+                () -> inventories.plan(resolved, event -> {}, files -> ordinary(resolved, recipe, files, names)),
+                e -> e.code().equals(ErrorCode.DOWNLOAD_FAILED));
+    }
+
     Plan ordinary(Cluster cluster, Recipe recipe, Inventory files, Set<String> absent) throws InterruptedException {
         return restores.ordinary(cluster, ClusterJob.apply(recipe, files, absent));
     }

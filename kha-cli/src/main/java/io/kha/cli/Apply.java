@@ -68,6 +68,11 @@ final class Apply extends ChangingCommand {
     }
 
     @Override
+    Plan planStage(Kha kha, Cluster stage) {
+        return kha.planStage(stage, absent.names());
+    }
+
+    @Override
     void suggestNext(Plan applied) {
         if (applied.revision() == 0) {
             next("get a kubeconfig for kubectl", "kubeconfig", applied.cluster().name() + ".conf");

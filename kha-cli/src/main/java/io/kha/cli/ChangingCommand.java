@@ -56,6 +56,7 @@ abstract class ChangingCommand extends ClusterCommand {
     /** Whether a further stage follows the one that is applied. */
     private boolean goesOn;
 
+    private boolean betweenStages;
     private int earlierChanges;
 
     abstract Plan plan(Kha kha, Cluster cluster) throws IOException;
@@ -63,6 +64,11 @@ abstract class ChangingCommand extends ClusterCommand {
     /** The definitions that lead to one whose own plan is refused. */
     List<Cluster> stages(Kha kha, Cluster cluster) {
         return List.of(cluster);
+    }
+
+    /** Plans a stage after the first, which waits for a lost network as an apply does. */
+    Plan planStage(Kha kha, Cluster stage) {
+        return kha.planStage(stage);
     }
 
     /** Names the command that follows this plan's apply. */
@@ -95,6 +101,8 @@ abstract class ChangingCommand extends ClusterCommand {
     final void heard(RunEvent event) {
         if (applying && page != null) {
             timeline.accept(event);
+        } else if (betweenStages) {
+            terminal().warn(event.event());
         }
     }
 
@@ -111,7 +119,10 @@ abstract class ChangingCommand extends ClusterCommand {
             applying = false;
             goesOn = i + 1 < stages.size();
             try {
-                exit = apply(kha, plan(kha, stages.get(i)));
+                betweenStages = i > 0;
+                var next = betweenStages ? planStage(kha, stages.get(i)) : plan(kha, stages.get(i));
+                betweenStages = false;
+                exit = apply(kha, next);
             } catch (KhaException e) {
                 if (i > 0) { // its message may say that nothing was changed
                     terminal()

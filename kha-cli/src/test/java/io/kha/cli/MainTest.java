@@ -36,6 +36,7 @@ import java.time.ZoneId;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,7 @@ class MainTest {
     @TempDir
     private Path folder;
 
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private Window window = Window.NONE;
 
     /** What the last command has printed, which the next one can read. */
@@ -89,7 +91,7 @@ class MainTest {
 
     /** A word that begins with ./ is a file in the test's folder. */
     private Ran kha(int exit, String line, String typed) {
-        var out = new ByteArrayOutputStream();
+        out.reset();
         var err = new ByteArrayOutputStream();
         var words = Stream.of((line.matches("(|completion|schema.*|version|help.*|.*--help|.* -f .*)")
                                 ? line
@@ -196,6 +198,19 @@ class MainTest {
         var rest = kha(0, "apply --yes --json").says("Stage 1 of 2 (1.35.6, 1.36.2)", "Stage 2 of 2");
         assertFalse(rest.err().contains("undoes"), rest::err);
         assertEquals(rest.json().toPrettyString(), rest.out().strip(), "one document");
+        kha(0, "plan");
+    }
+
+    @Test
+    void anUpgradeWaitsForTheNetworkBetweenItsStages() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER.replace("1.36.2", "1.34.3"));
+        kha(0, "apply --yes");
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        var failures = new AtomicInteger();
+        fleet.failAlways(
+                point -> out.toString(UTF_8).contains("Stage 2 of 2") && failures.incrementAndGet() < 10,
+                Fault.lostBefore());
+        kha(0, "apply --yes").says("waiting up to 120 s for a connection");
         kha(0, "plan");
     }
 

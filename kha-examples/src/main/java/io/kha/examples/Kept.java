@@ -32,7 +32,7 @@ final class Kept {
     static void upgrade(Kha kha, Cluster upgraded) {
         // tag::stages[]
         for (var stage : kha.stages(upgraded)) {
-            var plan = kha.plan(stage);
+            var plan = kha.planStage(stage); // waits if the network drops
             System.out.print(plan.summary());
             kha.apply(plan).orThrow();
         }

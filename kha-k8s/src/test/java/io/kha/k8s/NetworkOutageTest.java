@@ -3,6 +3,7 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
@@ -12,6 +13,7 @@ import io.kha.Event;
 import io.kha.Gate;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.Sample;
@@ -166,5 +168,38 @@ class NetworkOutageTest {
                 Fault.lostBefore());
         link.apply(OLD, point -> false, Fault.lostBefore(), Fault.lostBefore());
         link.assertWaited();
+    }
+
+    @Test
+    void thePlanOfAStageWaitsForHostsAndNames_andAnOrdinaryPlanDoesNot() {
+        var link = new Link(Built.fleet(OLD));
+        link.fleet.failAlways(point -> link.isDown(), Fault.lostBefore());
+        var named = NEW.with(c -> c.workers(Host.of("w1", "w1.example.org")));
+        try (var kha = Kha.over(link, o -> o.executor(Runnable::run)
+                .resolver(name -> link.isDown() ? List.of() : List.of("10.0.0.11"))
+                .listener(event -> link.events.add(event.event())))) {
+            for (var stage : List.of(NEW, named)) {
+                link.goDown();
+                assertThrows(KhaException.class, () -> kha.plan(stage).orThrow());
+                assertTrue(link.isDown());
+                assertEquals(kha.planStage(stage).orThrow().changes(), kha.plan(stage).changes());
+            }
+            link.assertWaited();
+            link.back = Instant.MAX;
+            assertFalse(kha.planStage(NEW).errors().isEmpty());
+            assertThrows(KhaException.class, () -> kha.planStage(named));
+        }
+    }
+
+    @Test
+    void thePlanOfAStageDoesNotWaitForAHostThatMayBeDown() {
+        var fleet = Built.fleet(OLD);
+        fleet.crash(fleet.host("w1"));
+        var events = new ArrayList<Event>();
+        try (var kha = Kha.over(fleet, o -> o.listener(event -> events.add(event.event())))) {
+            kha.planStage(OLD, "w1").orThrow();
+            kha.planStage(OLD.with(c -> c.outForRepair("w1"))).orThrow();
+        }
+        assertFalse(events.toString().contains("waiting up to"), events::toString);
     }
 }

@@ -11,6 +11,7 @@ import io.kha.internal.model.NetworkChart;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
 import java.nio.file.Files;
@@ -149,7 +150,9 @@ final class AddonCheck implements Check {
             findings.missing(
                     where + ".manifests",
                     Shown.reason(manifests.trouble()),
-                    "the add-on's file, directory, URL or text must have Kubernetes objects, and nothing else");
+                    GivenManifest.remedy(
+                            manifests.trouble(),
+                            "the add-on's file, directory, URL or text must have Kubernetes objects, and nothing else"));
         }
     }
 

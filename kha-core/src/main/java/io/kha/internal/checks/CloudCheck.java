@@ -6,6 +6,7 @@ import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -37,7 +38,9 @@ final class CloudCheck implements Check {
             findings.missing(
                     WHERE + ".controller",
                     Shown.reason(cloud.trouble()),
-                    "give the file, the URL or the text of the cloud-controller-manager's manifest");
+                    GivenManifest.remedy(
+                            cloud.trouble(),
+                            "give the file, the URL or the text of the cloud-controller-manager's manifest"));
         }
         for (var flag : FLAGS) {
             if (draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET).containsKey(flag)) {

@@ -8,6 +8,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.PodSubnetPlaced;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -189,7 +190,9 @@ final class NetworkCheck implements Check {
             findings.missing(
                     "network.manifest",
                     Shown.reason(cni.trouble()),
-                    "give the file, the URL or the text of a network's manifest, such as Calico's");
+                    GivenManifest.remedy(
+                            cni.trouble(),
+                            "give the file, the URL or the text of a network's manifest, such as Calico's"));
         } else if (ServiceProxyCheck.isOfManifests(cni)
                 && !PodSubnetPlaced.in(NetworkChart.texts(cni), cni).found()) {
             findings.warning(

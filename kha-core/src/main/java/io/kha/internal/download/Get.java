@@ -266,11 +266,16 @@ final class Get implements AutoCloseable {
         return Failed.passing(peer + " cannot be reached ("
                 + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
                 + "): check the network"
-                + (network.proxyFor(address).isPresent()
-                        ? " and the settings of the proxy"
-                        : ", or set a mirror in the definition's downloads, or a proxy there or in "
-                                + (Addresses.isTls(address) ? "HTTPS_PROXY" : "HTTP_PROXY (HTTPS_PROXY is for https)")
-                                + (network.machine().isPresent() ? "" : ", which needs " + TELL)));
+                + proxyRemedy());
+    }
+
+    private String proxyRemedy() {
+        if (!network.lacksProxy(address)) {
+            return " and the settings of the proxy";
+        }
+        return ", or set a mirror in the definition's downloads, or a proxy there or in "
+                + (Addresses.isTls(address) ? "HTTPS_PROXY" : "HTTP_PROXY (HTTPS_PROXY is for https)")
+                + (network.machine().isPresent() ? "" : ", which needs " + TELL);
     }
 
     private static Failed notHttp(ProtocolException e) {

@@ -52,7 +52,7 @@ public record Network(
 
     /** Without the environment's proxy. */
     Network bypassing() {
-        return in(new DownloadEnvironment(Map.of()));
+        return in(new DownloadEnvironment(Map.of("NO_PROXY", "*")));
     }
 
     /** Whether a proxy of the environment is in use. */
@@ -74,15 +74,56 @@ public record Network(
         return machine.map(SystemCas::pem).map(Sockets::factory);
     }
 
-    /** A sentence to append if the environment's proxy for this address is unusable. Its value may have a password anywhere. */
-    String ignoredProxy(URI address) {
-        boolean tls = Addresses.isTls(address);
-        return machine.flatMap(it -> ProxyVariables.name(it, tls))
-                .filter(any -> schemeProxy(tls).isEmpty())
-                .map(
-                        name -> ". kha ignored " + name
-                                + ", which must name an HTTP proxy such as http://proxy.example.org:3128 (SOCKS is not supported)")
-                .orElse("");
+    /** A sentence to append to a failure: what became of the proxy variable, if one is set. Its value may have a password anywhere. */
+    public String proxyNote(URI address) {
+        return variable(address).map(name -> ". " + use(name, address)).orElse("");
+    }
+
+    private String use(String variable, URI address) {
+        if (proxy.isPresent()) {
+            return "The definition's downloads.proxy overrides " + variable;
+        }
+        if (schemeProxy(Addresses.isTls(address)).isEmpty()) {
+            return "kha ignored " + variable
+                    + ", which must name an HTTP proxy such as http://proxy.example.org:3128 (SOCKS is not supported)";
+        }
+        return proxyFor(address).isPresent()
+                ? "kha used the proxy in " + variable
+                : noProxyName() + " excludes " + Addresses.host(address) + " from the proxy in " + variable;
+    }
+
+    /** Names the environment's proxy. After a redirect it may be that of the other scheme. */
+    String proxyName(URI address) {
+        return variable(address).map("the proxy in "::concat).orElse("the environment's proxy");
+    }
+
+    /** The notice that a request succeeded only without the proxy; empty if the address has none. */
+    public Optional<String> bypassed(URI address) {
+        return Optional.of(address)
+                .filter(it -> Addresses.isValid(it) && proxyFor(it).isPresent())
+                .map(this::bypassNotice);
+    }
+
+    String bypassNotice(URI address) {
+        return "reached " + Addresses.hostAndPort(address) + " directly, because the request through "
+                + proxyName(address) + " failed: check the proxy, or add the host to " + noProxyName();
+    }
+
+    /** Whether setting a proxy variable is advice that the user can still follow. */
+    boolean lacksProxy(URI address) {
+        return proxy.isEmpty()
+                && variable(address).isEmpty()
+                && machine.filter(it -> it.value("NO_PROXY").equals("*")).isEmpty();
+    }
+
+    private Optional<String> variable(URI address) {
+        return machine.flatMap(it ->
+                ProxyVariables.name(it, Addresses.isTls(address)).map(name -> ProxyVariables.shown(it, name)));
+    }
+
+    private String noProxyName() {
+        return machine.flatMap(it -> it.firstSet("NO_PROXY").map(name -> ProxyVariables.shown(it, name)))
+                .orElse("NO_PROXY");
     }
 
     private Optional<HttpProxy> schemeProxy(boolean tls) {

@@ -25,6 +25,15 @@ final class ProxyVariables {
         return environment.firstSet(tls ? "HTTPS_PROXY" : "HTTP_PROXY", "ALL_PROXY");
     }
 
+    /** A variable's name for a message, with the upper-case one if that has another value. */
+    static String shown(DownloadEnvironment environment, String name) {
+        var upper = name.toUpperCase(Locale.ROOT);
+        var other = environment.variables().get(upper);
+        return other == null || other.equals(environment.variables().get(name))
+                ? name
+                : name + " (which overrides " + upper + ")";
+    }
+
     /** Empty if none is set, or if it is no HTTP proxy. */
     static Optional<HttpProxy> proxy(DownloadEnvironment environment, boolean tls) {
         return name(environment, tls)

@@ -43,11 +43,8 @@ public final class Routes {
         } catch (Failed e) {
             Stop.check(watcher);
             boolean proxied = network.proxyFor(server).isPresent() || e.is(Failed.Trait.REDIRECTED);
-            if (!network.hasEnvironmentProxy() || !proxied) {
-                throw e.adding(network.ignoredProxy(server));
-            }
-            if (!e.isPassing() && onlyProxied.contains(origin)) {
-                throw e;
+            if (!network.hasEnvironmentProxy() || !proxied || (!e.isPassing() && onlyProxied.contains(origin))) {
+                throw e.adding(network.proxyNote(server));
             }
             return directly(server, request, e);
         }
@@ -63,15 +60,13 @@ public final class Routes {
         try {
             var result = withCas(network.bypassing(), request);
             if (bypass(server)) {
-                watcher.notice(
-                        "reached " + Addresses.hostAndPort(server)
-                                + " directly, because the request through the proxy failed: check the proxy, or add the host to NO_PROXY");
+                watcher.notice(network.bypassNotice(server));
             }
             return result;
         } catch (Failed direct) {
             if (direct.is(Failed.Trait.UNREACHABLE)) {
                 onlyProxied.add(Addresses.origin(server));
-                throw proxied.adding(". kha used the environment's proxy, and cannot reach the server directly");
+                throw proxied.adding(network.proxyNote(server) + ". The server cannot be reached directly");
             }
             if (String.valueOf(direct.getMessage()).equals(proxied.getMessage())) {
                 throw direct;
@@ -79,8 +74,8 @@ public final class Routes {
             boolean tellsMore =
                     direct.isPassing() || direct.missing().isPresent() || proxied.is(Failed.Trait.UNREACHABLE);
             throw tellsMore && proxied.notBefore().isZero()
-                    ? direct.adding(". Through the environment's proxy, " + proxied.getMessage())
-                    : proxied.adding(". Without the environment's proxy, " + direct.getMessage());
+                    ? direct.adding(". Through " + network.proxyName(server) + ", " + proxied.getMessage())
+                    : proxied.adding(". Without " + network.proxyName(server) + ", " + direct.getMessage());
         }
     }
 

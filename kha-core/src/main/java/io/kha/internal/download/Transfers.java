@@ -3,6 +3,7 @@ package io.kha.internal.download;
 import io.kha.DownloadFailedException;
 import io.kha.ErrorCode;
 import io.kha.internal.util.HttpAnswer;
+import io.kha.internal.util.RetryAfter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -175,8 +176,7 @@ public final class Transfers {
         }
         LOG.debug("attempt {} at {}: {}", attempt, Addresses.shown(address), e.getMessage());
         if (!e.notBefore().isZero()) {
-            watcher.notice("waiting " + e.notBefore().toSeconds() + " s to download " + Addresses.shown(address)
-                    + ", as the server asks");
+            watcher.notice(RetryAfter.notice(e.notBefore(), address));
         }
         var pause = network.pauseAfter(attempt);
         Stop.pause(pause.compareTo(e.notBefore()) > 0 ? pause : e.notBefore(), watcher);

@@ -89,6 +89,18 @@ public final class Engine implements AutoCloseable {
         outages = outages(plan.cluster(), limit, listener, host -> !optional.contains(host.name()));
     }
 
+    /** The same for a call that plans. It does not wait for hosts that are absent, leaving or out for repair. */
+    public void waitOutOutages(Cluster cluster, Set<String> absent, Duration limit, Consumer<RunEvent> listener) {
+        var needed = new HashSet<>(cluster.hosts());
+        needed.removeIf(host -> absent.contains(host.name()));
+        cluster.outForRepair().forEach(needed::remove);
+        outages = outages(cluster, limit, listener, needed::contains);
+    }
+
+    public LocalRetries localRetries(Cluster cluster, Duration limit, Consumer<RunEvent> listener) {
+        return new LocalRetries(connections, limit, source::now, event -> tell(cluster, listener, event));
+    }
+
     private Outages outages(Cluster cluster, Duration limit, Consumer<RunEvent> listener, Predicate<Host> needed) {
         return new Outages(
                 cluster,

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * repeat, such as reading and locking; {@link Recovery} handles operations. Works on the deciding thread.
  */
 final class Outages {
-    private static final String STEP = "connection";
+    static final String STEP = "connection";
 
     private final Cluster cluster;
     private final Connections connections;

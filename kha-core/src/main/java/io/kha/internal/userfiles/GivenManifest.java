@@ -175,24 +175,37 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                 .flatMap(some -> some);
     }
 
+    /** Whether a trouble is that a URL gave no content. */
+    public static boolean isDownloadFailure(String trouble) {
+        return trouble.startsWith(NOT_DOWNLOADED) || trouble.matches("(?i)https?://\\S+ answered .*");
+    }
+
+    /** What to do about a trouble, given the remedy for wrong content. */
+    public static String remedy(String trouble, String forContent) {
+        return isDownloadFailure(trouble)
+                ? "check the URL and this machine's network, proxy and CA settings, or download the manifest and give its file"
+                : forContent;
+    }
+
     public boolean isFromUrl() {
         return source.matches("(?i)https?://.*");
     }
 
     /** Downloads one by http or https, with the JVM's settings for proxies. */
     public static GivenManifest download(URI url) {
-        return download(url, Optional::empty);
+        return download(url, Optional::empty, text -> {});
     }
 
-    /** The same, with other TLS settings to try if the JVM's fail. */
-    public static GivenManifest download(URI url, Supplier<Optional<SSLSocketFactory>> otherTls) {
+    /** The same, with other TLS settings to try if the JVM's fail, and a listener for delays. */
+    public static GivenManifest download(
+            URI url, Supplier<Optional<SSLSocketFactory>> otherTls, Consumer<String> notices) {
         var source = Objects.requireNonNull(url, "manifest").toString();
         var shown = Logins.masked(source);
         if (!source.matches("(?i)https?://[^/]+.*") || url.getPort() > 65_535) {
             return new GivenManifest(source, "", "not an http or https URL: " + shown);
         }
         try {
-            var connection = JdkGet.send(url, otherTls);
+            var connection = JdkGet.send(url, otherTls, notices);
             int status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK) {
                 var code = status == 429 || status >= 500 ? ErrorCode.DOWNLOAD_FAILED : ErrorCode.DOWNLOAD_REFUSED;

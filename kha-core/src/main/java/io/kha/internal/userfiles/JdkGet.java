@@ -6,6 +6,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
@@ -18,16 +19,16 @@ final class JdkGet {
 
     private JdkGet() {}
 
-    static HttpURLConnection send(URI url, Supplier<Optional<SSLSocketFactory>> otherTls)
+    static HttpURLConnection send(URI url, Supplier<Optional<SSLSocketFactory>> otherTls, Consumer<String> notices)
             throws IOException, InterruptedException {
         try {
-            return answered(url, Optional.empty());
+            return answered(url, Optional.empty(), notices);
         } catch (SSLException e) {
-            return answered(url, Optional.of(otherTls.get().orElseThrow(() -> e)));
+            return answered(url, Optional.of(otherTls.get().orElseThrow(() -> e)), notices);
         }
     }
 
-    private static HttpURLConnection answered(URI url, Optional<SSLSocketFactory> tls)
+    private static HttpURLConnection answered(URI url, Optional<SSLSocketFactory> tls, Consumer<String> notices)
             throws IOException, InterruptedException {
         var connection = open(url, tls);
         int status = connection.getResponseCode();
@@ -36,6 +37,7 @@ final class JdkGet {
             return connection;
         }
         connection.disconnect();
+        notices.accept(RetryAfter.notice(wait, url));
         Thread.sleep(wait.toMillis());
         return open(url, tls);
     }

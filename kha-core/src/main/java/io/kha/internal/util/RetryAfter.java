@@ -1,5 +1,6 @@
 package io.kha.internal.util;
 
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -29,5 +30,12 @@ public final class RetryAfter {
 
     private static Instant date(String text) {
         return DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from);
+    }
+
+    /** Announces a wait. Leaves out the URL's login and query, which may be secret. */
+    public static String notice(Duration wait, URI url) {
+        var server = String.valueOf(url.getRawAuthority()).replaceFirst(".*@", "");
+        var shown = Shown.visible(url.getScheme() + "://" + server + url.getRawPath());
+        return "waiting " + wait.toSeconds() + " s to download " + shown + ", as the server asks";
     }
 }

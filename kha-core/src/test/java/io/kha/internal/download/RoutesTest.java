@@ -132,7 +132,7 @@ class RoutesTest {
             var e = assertThrows(KhaException.class, () -> read(network, site.at("/b")));
             assertEquals(site.at("/b"), DownloadCache.missing(e).orElseThrow());
             assertTrue(
-                    e.getMessage().contains(start.startsWith("http") ? "environment's proxy" : "ignored HTTPS_PROXY"));
+                    e.getMessage().contains(start.startsWith("http") ? "in HTTPS_PROXY" : "ignored HTTPS_PROXY"));
             assertFalse(e.getMessage().contains("hidden"), e::getMessage);
         }
     }
@@ -191,6 +191,61 @@ class RoutesTest {
             long start = System.nanoTime();
             assertEquals(TEXT, manifest(definition(site.at("/a.yaml")), Map.of()));
             assertTrue(Duration.ofNanos(System.nanoTime() - start).toSeconds() >= 1);
+        }
+    }
+
+    @Test
+    void aManifestsWaitAndFallbackAreAnnounced() throws Exception {
+        var notices = new ArrayList<String>();
+        try (var site = Site.http(r -> r.send(r.number() % 2 == 0 ? 429 : 200, TEXT, "Retry-After: 1"));
+                var proxy = Site.http(r -> r.send(403, ""))) {
+            var files = definition(site.at("/a.yaml?token=hidden"));
+            var direct = files.downloadEnvironment(Map.of(), notices::add).read();
+            var variables = Map.of("http_proxy", proxy.at("").toString());
+            files.downloadEnvironment(variables, notices::add).read();
+            var wait = "waiting 1 s to download " + site.at("/a.yaml") + ", as the server asks";
+            assertEquals(List.of(wait, wait), notices.subList(0, 2));
+            assertTrue(notices.get(2).contains("directly, because the request through the proxy in http_proxy"));
+            assertEquals(direct, files.downloadEnvironment(Map.of()).read(), "the listener is no setting");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"htp", "socks5"})
+    void aFailedManifestNamesAnIgnoredProxy_andDoesNotBlameItsContent(String scheme) throws Exception {
+        try (var site = Site.http(r -> r.send(407, ""));
+                var closed = closedPort()) {
+            var server = "127.0.0.1:" + closed.getLocalPort();
+            for (var url : List.of(site.at("/a.yaml"), URI.create("https://" + server + "/a.yaml"))) {
+                var addon = Files.writeString(
+                        folder.resolve("addon.yaml"), "addons: {install: [{name: a, manifests: '" + url + "'}]}");
+                definition(url);
+                var files = DefinitionFiles.of(folder.resolve("cluster.yaml"), addon)
+                        .downloadEnvironment(Map.of("ALL_PROXY", scheme + "://me:hidden@" + server));
+                var e = assertThrows(KhaException.class, files::read);
+                assertEquals(2, e.diagnostics().size(), e::getMessage);
+                for (var error : e.diagnostics()) {
+                    assertTrue(error.what().contains("kha ignored ALL_PROXY"), error::toString);
+                    assertTrue(error.remedy().startsWith("check the URL"), error::toString);
+                    assertTrue(error.code().id().startsWith("download-"), error::toString);
+                }
+                assertFalse(e.getMessage().contains("hidden"), e::getMessage);
+            }
+        }
+    }
+
+    @Test
+    void aFailureNamesTheVariableThatDecided() throws Exception {
+        try (var closed = closedPort()) {
+            var server = "127.0.0.1:" + closed.getLocalPort();
+            var url = URI.create("https://" + server);
+            var excluded = QUICK.in(new DownloadEnvironment(Map.of("HTTPS_PROXY", server, "no_proxy", "127.0.0.1")));
+            var said = assertThrows(KhaException.class, () -> read(excluded, url)).getMessage();
+            assertTrue(said.endsWith("no_proxy excludes 127.0.0.1 from the proxy in HTTPS_PROXY"), said);
+            assertFalse(said.contains("or in HTTPS_PROXY"), said);
+            var both = QUICK.in(new DownloadEnvironment(Map.of("HTTPS_PROXY", "me@" + server, "https_proxy", server)));
+            refused(() -> read(both, url), "https_proxy (which overrides HTTPS_PROXY)");
+            refused(() -> read(both.through(HttpProxy.at("http://" + server)), url), "downloads.proxy overrides");
         }
     }
 }
