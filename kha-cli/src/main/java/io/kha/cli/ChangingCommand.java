@@ -48,6 +48,7 @@ abstract class ChangingCommand extends ClusterCommand {
     @Option(
             names = "--reconnect-timeout",
             paramLabel = "SECONDS",
+            converter = Seconds.class,
             description = "How long to wait for a lost connection while applying. Default: 120.")
     private int reconnectSeconds = 120;
 

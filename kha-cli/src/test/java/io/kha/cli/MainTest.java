@@ -777,6 +777,26 @@ class MainTest {
         kha(1, "apply --yes").says("waiting up to 120 s for a connection");
         kha(1, "apply --yes --reconnect-timeout 7").says("waiting up to 7 s for a connection");
         kha(1, "apply --yes --reconnect-timeout -1").says("must be 0 or more seconds");
+        kha(1, "apply --yes --reconnect-timeout 10m").says("a number of seconds");
+    }
+
+    @Test
+    void etcdIsUnknownIfNoneOfItsHostsCanBeRead() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        fleet.failAlways(point -> true, Fault.lostBefore());
+        var report = kha(2, "verify").says("etcd's state is unknown").out();
+        assertFalse(report.contains("quorum") || report.contains("restore"), report);
+    }
+
+    @Test
+    void validateReadsTheConfigurationOfTheSystemsSshAndRunsNothing() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        var match = "Match exec \"touch " + folder.resolve("ran") + "\"\n";
+        Files.writeString(folder.resolve("right"), match + "ProxyCommand false\n");
+        Files.writeString(folder.resolve("typo"), match + "ProxyComand false\n");
+        kha(0, "validate --system-ssh -F ./right");
+        kha(1, "validate --system-ssh -F ./typo").says("typo, line 2: ", "ProxyComand");
+        assertFalse(Files.exists(folder.resolve("ran")));
     }
 
     @Test

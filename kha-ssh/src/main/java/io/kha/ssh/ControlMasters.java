@@ -21,6 +21,9 @@ final class ControlMasters {
     /** How many times longer a proxy may take to connect: it may have to start, and to log in itself. */
     private static final int PROXIED = 3;
 
+    /** And again for a person's sign-in to a proxy. That looks like a dead host, and all other hosts wait for it. */
+    private static final int SIGN_IN = 4;
+
     final SshProgram program;
     private final Map<SshArguments, SshRun> masters = new ConcurrentHashMap<>();
     private final Map<SshArguments, ReentrantLock> hosts = new ConcurrentHashMap<>();
@@ -68,7 +71,9 @@ final class ControlMasters {
                     && (loneLogins == 0 || loneLoginEnded - begun < 0)
                     && masters.values().stream().noneMatch(it -> it.process().isAlive())) {
                 boolean proxyMayAsk = loneLogins++ == 0 && hasOtherProxy(config) && program.canAsk();
-                var run = proxyMayAsk ? attended(arguments) : logIn(arguments, timeout, begun);
+                var run = proxyMayAsk
+                        ? attended(arguments.within(timeout.multipliedBy(SIGN_IN)))
+                        : logIn(arguments, timeout, begun);
                 loneLoginEnded = System.nanoTime();
                 return run;
             }
@@ -88,15 +93,16 @@ final class ControlMasters {
         terminal.lockInterruptibly();
         try {
             // After wrong answers to a bastion, the other hosts behind it do not ask again.
-            return refusedAt.getOrDefault(quiet.refusal().get(), begun) - begun > 0 ? quiet : attended(arguments);
+            return refusedAt.getOrDefault(quiet.refusal().get(), begun) - begun > 0
+                    ? quiet
+                    : attended(arguments.within(FOR_A_PERSON)); // ConnectTimeout keeps running while a bastion asks
         } finally {
             terminal.unlock();
         }
     }
 
     private SshRun attended(SshArguments arguments) throws IOException, InterruptedException {
-        // ConnectTimeout keeps running while a bastion asks.
-        var run = SshRun.of(program, arguments.within(FOR_A_PERSON), Purpose.ATTENDED_LOGIN, FOR_A_PERSON);
+        var run = SshRun.of(program, arguments, Purpose.ATTENDED_LOGIN, FOR_A_PERSON);
         run.refusal().ifPresent(line -> refusedAt.put(line, System.nanoTime() + SharedConnection.REFUSED.toNanos()));
         return run;
     }

@@ -244,7 +244,7 @@ final class HostConfig {
     /** The jump hosts in their order, each as {@code [user@]host[:port]}. An empty list if the lines say that there is none. */
     Optional<List<String>> jumps() {
         return line(JUMP).map(line -> {
-            if (isOff(line)) {
+            if (line.value().equalsIgnoreCase("none")) {
                 return List.of();
             }
             var forward = FORWARD.matcher(String.join(" ", line.words()));

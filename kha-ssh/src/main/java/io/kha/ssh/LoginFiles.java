@@ -31,6 +31,7 @@ final class LoginFiles {
                 var login = logins.apply(host);
                 if (login.system != null) {
                     var unused = SshArguments.of(login, host, cluster.dnsName(host));
+                    files.syntax(login.configFile.orElseGet(Settings::usersConfig));
                 }
                 files.check(login);
             } catch (IllegalArgumentException e) {
@@ -46,6 +47,13 @@ final class LoginFiles {
             throw new InvalidClusterException(cluster.name(), errors);
         }
         return List.copyOf(files.problems);
+    }
+
+    /** Does not ask {@code ssh -G}, which would run the commands of {@code Match exec} and look up names. */
+    private void syntax(Path config) {
+        if (seen.add(config) && Files.isRegularFile(config)) {
+            var unused = ConfigLine.read(config);
+        }
     }
 
     private void check(Settings login) {

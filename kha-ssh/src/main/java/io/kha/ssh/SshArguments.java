@@ -28,8 +28,10 @@ record SshArguments(String alias, String address, List<String> options, List<Str
 
     /** @throws IllegalArgumentException if a setting cannot be passed on */
     static SshArguments of(Settings login, Host host, Optional<String> dnsName) {
-        refuse(login, login.password != null, "an SSH password: remove it, and ssh will ask for it");
-        refuse(login, login.passphrase != null, "a passphrase: remove it, and add the key to an ssh-agent");
+        var noPassword = Remedy.NO_SSH_PASSWORD.in(login.wording);
+        var noPassphrase = Remedy.NO_PASSPHRASE.in(login.wording);
+        refuse(login, login.password != null, "an SSH password: " + noPassword + ", and ssh will ask for it");
+        refuse(login, login.passphrase != null, "a passphrase: " + noPassphrase + ", and add the key to an ssh-agent");
         refuse(login, !login.pins.equals(Pins.NONE), "a pinned fingerprint: add the host key to known_hosts");
         refuse(login, login.unknownAccepted, "unknown host keys: add them to known_hosts");
         refuse(login, login.jump != null, "a bastion with its own Ssh: set ProxyJump in the SSH configuration");

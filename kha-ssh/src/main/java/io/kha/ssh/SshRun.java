@@ -107,6 +107,11 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                 .map(key -> key.replaceFirst("(\\S+) (\\S+)", "$2 ($1)"));
     }
 
+    /** The name that known_hosts lacks. */
+    Optional<String> unknownHost() {
+        return line("No \\S+ host key is known for (\\p{Graph}+) and you have requested strict checking.");
+    }
+
     /** ssh has one exit status for all its errors. */
     Kind kind() {
         if (output.contains("Host key verification failed") || output.contains(" revoked by file ")) {
@@ -125,7 +130,10 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                 .filter(line -> !line.isBlank() && !line.startsWith("debug") && !line.startsWith("@@"))
                 .map(line -> line.strip().replaceAll("\\p{Cc}", "?"))
                 .collect(Collectors.joining(" "));
-        var check = "check that ssh " + arguments.alias() + " works with the same settings";
+        var config = login.configFile
+                .map(Path::toString)
+                .map(file -> "-F " + (file.matches("[\\w./-]+") ? file : "'" + file.replace("'", "'\\''") + "'") + " ");
+        var check = "check that `ssh " + config.orElse("") + arguments.alias() + "` works with the same settings";
         var advice =
                 switch (kind) {
                     case HOST_KEY ->
@@ -141,10 +149,24 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                     default -> check;
                 };
         var unused = ConfiguredLogins.unusedLine(login.hostLines, host, arguments.alias());
+        var what = unknownHost()
+                .map(name -> "the host key of " + name + " is unknown: " + Remedy.HOST_KEYS.in(login.wording)
+                        + " lists the fingerprints of nodes, and ssh itself shows that of a bastion")
+                .orElse(headline(kind) + ": " + said.substring(Math.max(0, said.length() - MOST_SHOWN)));
         return new TransportException(
                 kind,
                 host.name(),
-                "ssh failed: " + said.substring(Math.max(0, said.length() - MOST_SHOWN)) + " (" + advice + ")"
-                        + unused.map(". Also, "::concat).orElse(""));
+                what + " (" + advice + ")" + unused.map(". Also, "::concat).orElse(""));
+    }
+
+    private String headline(Kind kind) {
+        return switch (kind) {
+            case HOST_KEY -> "ssh rejected a host key";
+            case AUTHENTICATION -> "ssh could not log in";
+            default ->
+                output.contains("bad configuration options")
+                        ? "the SSH configuration is not valid"
+                        : "ssh could not connect";
+        };
     }
 }

@@ -72,7 +72,7 @@ final class SystemSsh {
             var all = masters();
             var run = all.of(arguments, host, login);
             var key = run.hostKey();
-            var name = run.line("No \\S+ host key is known for (\\S+) and you have requested strict checking.");
+            var name = run.unknownHost();
             if (key.isEmpty() || (name.isEmpty() && !run.succeeded() && run.kind() != Kind.AUTHENTICATION)) {
                 throw run.failure(run.kind(), host, login, all.program);
             }

@@ -14,7 +14,9 @@ import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Messages;
 import io.kha.Secret;
+import io.kha.Wording;
 import io.kha.testing.TransportKit;
 import io.kha.transport.Batch;
 import io.kha.transport.Read;
@@ -368,6 +370,40 @@ class SystemSshTest extends WithSshd {
         }
     }
 
+    @Test
+    void a_typo_is_not_blamed_on_the_login() throws Exception {
+        try (var kha = Kha.over(ssh("ProxyComand false"))) {
+            var text = Messages.of(kha.verify(cluster("")));
+            assertTrue(text.contains("]: the SSH configuration is not valid\n"), text);
+            assertTrue(text.contains("`ssh -F " + folder.resolve("config") + " 127.0.0.1`"), text);
+            assertFalse(text.contains("check the user"), text);
+        }
+    }
+
+    @Test
+    void errors_name_the_command_or_variable_that_helps() throws Exception {
+        try (var hosts = server("m1");
+                var ssh = ssh().wording(Wording.COMMAND)) {
+            Files.writeString(hosts.folder.resolve("known"), "");
+            var unknown = refused(Kind.HOST_KEY, ssh, M1).getMessage();
+            assertTrue(unknown.contains("kha host-keys") && !unknown.contains("you have requested"), unknown);
+            var password = refused(Kind.REFUSED, ssh.password(Secret.of("x")), M1);
+            assertTrue(password.getMessage().contains("unset KHA_SSH_PASSWORD"));
+            var passphrase = refused(Kind.REFUSED, ssh.passphrase(Secret.of("x")), M1);
+            assertTrue(passphrase.getMessage().contains("unset KHA_SSH_PASSPHRASE"));
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    @Timeout(60)
+    void the_first_run_of_a_silent_proxy_times_out() throws Exception {
+        try (var ssh = ssh("Host m1", "ProxyCommand sleep 100").connectTimeout(Duration.ofSeconds(1))) {
+            var e = refused(Kind.UNREACHABLE, ssh, M1);
+            assertTrue(e.getMessage().contains("timed out"), e.getMessage());
+        }
+    }
+
     /** What ssh says without a VPN: a firewall blocks the connection, or {@code ssh -G} finds no canonical name. */
     @ParameterizedTest
     @ValueSource(
@@ -378,7 +414,7 @@ class SystemSshTest extends WithSshd {
     void a_lost_network_is_no_mistake_in_the_configuration(String lines) throws Exception {
         try (var ssh = ssh("Host m1", lines)) {
             var e = refused(Kind.UNREACHABLE, ssh, M1);
-            assertTrue(e.getMessage().contains("ssh failed: ssh: "), e.getMessage());
+            assertTrue(e.getMessage().contains("ssh could not connect: ssh: "), e.getMessage());
         }
     }
 
@@ -479,6 +515,7 @@ class SystemSshTest extends WithSshd {
     @ValueSource(
             strings = {
                 "ProxyCommand nc %h %p",
+                "ProxyCommand false",
                 "Match exec false\nUser x",
                 "CertificateFile /c",
                 "CanonicalizeHostname yes",

@@ -146,7 +146,8 @@ public final class ProblemLayout {
             var clause = clauses.get(i);
             fact.append(clause);
             boolean colon = clause.endsWith(": ");
-            boolean sentence = fact.chars().filter(c -> c == ' ').count() > 2;
+            boolean place = clause.matches(".*, line \\d+: ");
+            boolean sentence = !place && fact.chars().filter(c -> c == ' ').count() > 2;
             boolean nameFollows = i + 1 < clauses.size() && clauses.get(i + 1).matches("\\S+(\\. )?");
             if (!whole && sentence && (!colon || (facts.isEmpty() && !nameFollows))) {
                 facts.add(fact.toString().replaceFirst("[:;.] $", "").strip());

@@ -187,9 +187,12 @@ final class Facts {
         if (of(host).kind == TransportException.Kind.HOST_KEY) {
             return "find out which machine answers at this address before you do anything else";
         }
-        return refuses(host) && !host.equals(Fleet.API)
-                ? "check the user, the key and the sudo rights on the host"
-                : Remedies.reach(host);
+        if (!refuses(host) || host.equals(Fleet.API)) {
+            return Remedies.reach(host);
+        }
+        return of(host).kind == TransportException.Kind.AUTHENTICATION
+                ? "check the user and the key"
+                : "fix the cause that this error names";
     }
 
     /** Why the host does not answer; null when it does. */

@@ -99,8 +99,8 @@ public final class Elevation {
         }
         if (password == null) {
             String root =
-                    "[ $(id -u) = 0 ] && exec /bin/sh -c \"$0\"; export LC_ALL=C; exec sudo -n -H -- /bin/sh -c \"$0\"";
-            return new Start("exec /bin/sh -c " + plain(root) + " " + plain(boot), new byte[0]);
+                    "[ $(id -u) = 0 ] && exec /bin/sh -c \"$1\"; export LC_ALL=C; exec sudo -n -H -- /bin/sh -c \"$1\"";
+            return new Start("exec /bin/sh -c " + plain(root) + " sh " + plain(boot), new byte[0]);
         }
         byte[] secret = password.reveal();
         byte[] user = ("P=" + secret.length + "\nB=" + Words.quote(boot) + "\n" + Script.text("sudo"))
@@ -109,6 +109,14 @@ public final class Elevation {
         System.arraycopy(user, 0, before, 0, user.length);
         System.arraycopy(secret, 0, before, user.length, secret.length);
         return new Start("exec /bin/sh -c " + plain(boot(user.length)), before);
+    }
+
+    /** Why a script did not start, and what to do. */
+    String explained(String complaint) {
+        if (sudo && complaint.matches("(?s).*sudo: (command )?not found.*")) {
+            return "sudo was not found on the host: install it there, or log in as root";
+        }
+        return (complaint.isEmpty() ? "no shell answered" : complaint) + " (" + remedy(complaint) + ")";
     }
 
     /** What to do about a script that did not start. */
@@ -124,6 +132,9 @@ public final class Elevation {
         }
         if (complaint.contains("not allowed") || complaint.contains("not in the sudoers")) {
             return "the user may not run /bin/sh as root: allow it in sudoers";
+        }
+        if (password == null && !complaint.matches("(?is).*(password|authentication).*")) {
+            return "the user's login shell must run commands, and `sudo -n /bin/sh` must work";
         }
         if (password == null) {
             return "sudo requires a password: " + Remedy.SUDO_PASSWORD.in(wording)

@@ -258,11 +258,7 @@ public final class ShellConnection implements Connection {
         if (e.broken() || exchange.lost()) {
             return e;
         }
-        return new TransportException(
-                Kind.REFUSED,
-                host.name(),
-                (complaint.isEmpty() ? "no shell answered" : complaint) + " (" + elevation.remedy(complaint) + ")",
-                e);
+        return new TransportException(Kind.REFUSED, host.name(), elevation.explained(complaint), e);
     }
 
     private String mark() {

@@ -127,6 +127,17 @@ class ElevationTest {
     }
 
     @Test
+    void a_missing_sudo_is_not_blamed_on_a_password(@TempDir Path empty) {
+        var shell = new LocalShell("here", List.of("env", "PATH=" + empty, "/bin/sh", "-c"));
+        try (var c = new ShellConnection(shell, Elevation.SUDO)) {
+            var e = assertThrows(TransportException.class, () -> c.execute(Batch.reading(List.of()), Watch.NONE));
+            assertEquals("here: sudo was not found on the host: install it there, or log in as root", e.getMessage());
+        }
+        assertFalse(Elevation.SUDO.remedy("This account is not available.").contains("password"));
+        assertTrue(Elevation.SUDO.remedy("sudo: a password is required").contains("NOPASSWD"));
+    }
+
+    @Test
     void an_expired_password_is_not_blamed_on_sudo() {
         for (var elevation : List.of(Elevation.NONE, Elevation.SUDO, Elevation.sudo(Secret.of("swordfish")))) {
             for (var complaint : List.of(

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.mapping;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
@@ -194,9 +195,16 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 : symptom;
     }
 
-    /** Says in short why the quorum is lost. */
+    /** Says in short why the quorum is lost, or that nobody can tell. */
     private static Symptom withCause(Symptom lost, List<Finding> dataless, Fleet fleet) {
         var cluster = fleet.cluster();
+        if (fleet.answering(cluster.etcdMembers()).isEmpty()) {
+            var remedy = "check that these hosts are running, and that this machine can log in to them";
+            var unknown = lost.worded("etcd's state is unknown, because no etcd host could be read", remedy);
+            return new Symptom(unknown.finding(), lost.sign())
+                    .coded(ErrorCode.ETCD_PROBLEM)
+                    .root(Rank.COMPONENT);
+        }
         var faults = StartFault.ofMembers(fleet);
         if (!faults.isEmpty() && SurvivingMembers.areEnough(fleet)) {
             var first = faults.entrySet().iterator().next();
