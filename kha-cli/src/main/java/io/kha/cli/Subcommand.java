@@ -71,7 +71,7 @@ abstract class Subcommand implements Callable<Integer> {
         }
         return DefinitionFiles.of(files)
                 .wording(Wording.COMMAND)
-                .downloadEnvironment(terminal().environment());
+                .downloadEnvironment(terminal().environment(), terminal().err()::println);
     }
 
     static List<Diagnostic> coded(ErrorCode code, List<Problem> warnings) {
