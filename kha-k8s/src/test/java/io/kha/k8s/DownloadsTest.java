@@ -134,11 +134,13 @@ class DownloadsTest {
     @Test
     void thePlanOfAStageWaitsForTheSite_butNotForAMissingFile() {
         site.missing = KUBELET;
-        try (var kha = Kha.over(fleet, o -> o.listener(event -> {
-            if (event.event().toString().contains("waiting up to 120 s for the network")) {
-                site.missing = "";
-            }
-        }))) {
+        try (var kha = Kha.over(
+                fleet,
+                o -> o.listener(event -> {
+                    if (event.event().toString().contains("waiting up to 120 s for the network")) {
+                        site.missing = "";
+                    }
+                }))) {
             assertThrows(KhaException.class, () -> kha.planStage(cluster));
             site.refusal = 503;
             kha.planStage(cluster).orThrow();

@@ -182,7 +182,9 @@ class NetworkOutageTest {
                 link.goDown();
                 assertThrows(KhaException.class, () -> kha.plan(stage).orThrow());
                 assertTrue(link.isDown());
-                assertEquals(kha.planStage(stage).orThrow().changes(), kha.plan(stage).changes());
+                assertEquals(
+                        kha.planStage(stage).orThrow().changes(),
+                        kha.plan(stage).changes());
             }
             link.assertWaited();
             link.back = Instant.MAX;

@@ -117,8 +117,8 @@ public record Network(
     }
 
     private Optional<String> variable(URI address) {
-        return machine.flatMap(it ->
-                ProxyVariables.name(it, Addresses.isTls(address)).map(name -> ProxyVariables.shown(it, name)));
+        return machine.flatMap(
+                it -> ProxyVariables.name(it, Addresses.isTls(address)).map(name -> ProxyVariables.shown(it, name)));
     }
 
     private String noProxyName() {

@@ -62,13 +62,15 @@ final class SavedPlanCheck {
     /** Why the saved plan cannot be applied; empty if it covers everything that is needed now. */
     static Optional<Refusal> stale(Plan saved, Plan now, Planner planner, Supplier<List<Highlight>> edits) {
         if (saved.isForAnotherDefinition()) {
-            return Optional.of(Refusal.of(
-                    ErrorCode.OTHER_DEFINITION,
-                    saved.cluster().name(),
-                    "plan",
-                    otherBuild(saved) + "the plan was saved for another definition: " + difference(saved, edits.get()),
-                    // Always said, because builds without a commit cannot be told apart.
-                    "plan again with this definition. If it is unchanged, another version of kha read its files differently, such as their CRLF line endings"));
+            return Optional.of(
+                    Refusal.of(
+                            ErrorCode.OTHER_DEFINITION,
+                            saved.cluster().name(),
+                            "plan",
+                            otherBuild(saved) + "the plan was saved for another definition: "
+                                    + difference(saved, edits.get()),
+                            // Always said, because builds without a commit cannot be told apart.
+                            "plan again with this definition. If it is unchanged, another version of kha read its files differently, such as their CRLF line endings"));
         }
         var missing = MissingSteps.refusal(saved, step -> planner.ops(step).isPresent());
         if (missing.isPresent()) {

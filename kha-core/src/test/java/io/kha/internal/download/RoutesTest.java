@@ -131,8 +131,7 @@ class RoutesTest {
             assertEquals(TEXT, read(network, site.at("/a")));
             var e = assertThrows(KhaException.class, () -> read(network, site.at("/b")));
             assertEquals(site.at("/b"), DownloadCache.missing(e).orElseThrow());
-            assertTrue(
-                    e.getMessage().contains(start.startsWith("http") ? "in HTTPS_PROXY" : "ignored HTTPS_PROXY"));
+            assertTrue(e.getMessage().contains(start.startsWith("http") ? "in HTTPS_PROXY" : "ignored HTTPS_PROXY"));
             assertFalse(e.getMessage().contains("hidden"), e::getMessage);
         }
     }
@@ -240,7 +239,8 @@ class RoutesTest {
             var server = "127.0.0.1:" + closed.getLocalPort();
             var url = URI.create("https://" + server);
             var excluded = QUICK.in(new DownloadEnvironment(Map.of("HTTPS_PROXY", server, "no_proxy", "127.0.0.1")));
-            var said = assertThrows(KhaException.class, () -> read(excluded, url)).getMessage();
+            var said =
+                    assertThrows(KhaException.class, () -> read(excluded, url)).getMessage();
             assertTrue(said.endsWith("no_proxy excludes 127.0.0.1 from the proxy in HTTPS_PROXY"), said);
             assertFalse(said.contains("or in HTTPS_PROXY"), said);
             var both = QUICK.in(new DownloadEnvironment(Map.of("HTTPS_PROXY", "me@" + server, "https_proxy", server)));
