@@ -9,6 +9,7 @@ import io.kha.internal.model.Charts;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.KeyMaker;
+import io.kha.step.Recipe;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Content;
 import java.io.IOException;
@@ -126,7 +127,7 @@ class CrlfCheckoutTest {
         var withFile = definition + "system: {files: {/etc/own.conf: {file: own.conf}}}";
         var fleet = SimulatedFleet.of(checkout(definition, "\n"));
         var master = fleet.hosts().get(0);
-        try (var kha = Kha.over(fleet)) {
+        try (var kha = Kha.over(fleet, o -> o.recipe(Recipe.standard(null)))) {
             kha.apply(kha.plan(without)).orThrow();
             var key = crlf(CA.key().revealText()).getBytes(ISO_8859_1);
             master.write("/etc/kubernetes/pki/etcd/ca.key", "0600", "root:root", key);
