@@ -274,7 +274,7 @@ public final class Kha implements AutoCloseable {
      */
     @CheckReturnValue
     public Plan planStage(Cluster stage, String... absent) {
-        return planned("plan", stage, it -> it.planStage(stage, recipe, absent));
+        return planned("planStage", stage, it -> it.planStage(stage, recipe, absent));
     }
 
     /**

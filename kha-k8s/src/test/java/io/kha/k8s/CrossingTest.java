@@ -212,6 +212,7 @@ class CrossingTest {
                 Stream.of(Kha.class.getMethods())
                         .filter(method -> method.getReturnType() == Plan.class)
                         .map(Method::getName)
+                        .filter(name -> !name.equals("planStage")) // the job of plan
                         .collect(Collectors.toSet()),
                 commands.stream().map(CrossingCommand::job).collect(Collectors.toSet()));
         assertEquals(

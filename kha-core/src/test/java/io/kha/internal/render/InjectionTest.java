@@ -65,7 +65,7 @@ class InjectionTest {
 
     private static final String NAMES =
             "[Addons.keep, Addons.purge, AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane,"
-                    + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.kubernetes, Builder.leaving, Builder.leaving address, Builder.leaving name,"
+                    + " Builder.controlPlane address, Builder.controlPlane name, Builder.dnsDomain, Builder.downloadEnvironment key, Builder.downloadEnvironment value, Builder.kubernetes, Builder.leaving, Builder.leaving address, Builder.leaving name,"
                     + " Builder.masters, Builder.masters address, Builder.masters name, Builder.outForRepair, Builder.serviceSubnet, Builder.workers,"
                     + " Builder.workers address, Builder.workers name, CloudProvider.controller, CloudProvider.providerId, Cluster.name, Cni.backend, Cni.bridge, Cni.calico, Cni.chart, Cni.cilium, Cni.flannel,"
                     + " Cni.image, Cni.install, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet,"
@@ -95,6 +95,8 @@ class InjectionTest {
             Map.entry(
                     "Binaries.dnsImage",
                     "only a manifest of kha-k8s has it, and it is checked as the name of an image"),
+            Map.entry("Builder.downloadEnvironment key", "only the controller's downloads use it: ProxyVariablesTest"),
+            Map.entry("Builder.downloadEnvironment value", "the same"),
             Map.entry("Builder.outForRepair", "only names a host of the definition: RepairTest"),
             Map.entry("Binaries.flanneld", "three numbers, for a cluster with Docker and flannel: BinariesTest"),
             Map.entry("Hardening.podSecurity", "one of three words: HardeningSettingsTest"),
