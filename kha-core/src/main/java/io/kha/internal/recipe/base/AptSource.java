@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * An entry of a host's apt sources, see {@code sources.list(5)}. If two entries of a repository name different keys, apt reads no
- * sources at all.
+ * sources at all. Before apt 3, that includes an entry without a key after one with a key; kha avoids that on every host.
  *
  * @param file the file with the entry
  * @param suite {@code /} for a flat repository
