@@ -168,6 +168,10 @@ public final class SimulatedFleet implements Transport {
                                         + ": create the fleet from a definition that has the host"
                                 : "no route to " + host.address());
             }
+            if (found.get().parts().refusesLogin) {
+                throw new TransportException(
+                        TransportException.Kind.AUTHENTICATION, host.name(), "the host rejected the SSH key");
+            }
             var connection = new SimulatedConnection(this, found.get());
             parts.open.put(connection, found.get());
             return connection;
@@ -184,6 +188,7 @@ public final class SimulatedFleet implements Transport {
     @Override
     public List<String> resolve(String name) {
         return locked(() -> Stream.ofNullable(addresses.get(name))
+                .filter(host -> host.parts().hasDnsRecord)
                 .map(SimulatedHost::address)
                 .toList());
     }

@@ -51,6 +51,10 @@ public final class HostParts {
     public final Containers containers;
     public boolean up = true;
     public boolean cut;
+
+    // Faults, which a fleet in a directory does not keep.
+    public transient boolean refusesLogin;
+    public transient boolean hasDnsRecord = true;
     /** Whether what programs wrote was on disk when the power went. */
     public boolean flushed;
 
