@@ -1,8 +1,11 @@
 package io.kha;
 
+import io.kha.internal.util.Shown;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,27 +14,69 @@ public final class Diagnostic implements JsonDocument {
     private final ErrorCode code;
     private final Problem problem;
     private final Position position;
+    private final Parts parts;
+
+    private record Parts(String headline, List<String> details, List<String> hosts, List<Fix> remedies) {}
 
     private record Position(String source, int line, int column) {}
 
-    private Diagnostic(ErrorCode code, Problem problem, Position position) {
+    private Diagnostic(ErrorCode code, Problem problem, Position position, Parts parts) {
         this.code = Objects.requireNonNull(code, "code");
         this.problem = Objects.requireNonNull(problem, "problem");
         this.position = position;
+        this.parts = parts;
     }
 
     /** Returns a problem with its code. */
     public static Diagnostic of(ErrorCode code, Problem problem) {
-        return new Diagnostic(code, problem, new Position("", 0, 0));
+        var remedies = problem.remedy().isEmpty() ? List.<Fix>of() : List.of(Fix.of(problem.remedy(), List.of()));
+        var parts = new Parts(problem.what(), List.of(), List.of(), remedies);
+        return new Diagnostic(code, problem, new Position("", 0, 0), parts);
     }
 
     /** Returns this diagnostic at a position in a text. An empty source and the number 0 stand for what is not known. */
     public Diagnostic at(String source, int line, int column) {
-        return new Diagnostic(code, problem, new Position(source, line, column));
+        return new Diagnostic(code, problem, new Position(source, line, column), parts);
     }
 
-    Diagnostic withCode(ErrorCode other) {
-        return new Diagnostic(other, problem, position);
+    /** Returns this diagnostic with another code. */
+    public Diagnostic withCode(ErrorCode other) {
+        return new Diagnostic(other, problem, position, parts);
+    }
+
+    /** Returns this diagnostic with another severity and place. */
+    public Diagnostic as(Problem.Severity severity, String where) {
+        return new Diagnostic(code, new Problem(severity, where, what(), remedy()), position, parts);
+    }
+
+    /** Returns this diagnostic with another headline and other details, from which {@link #what()} follows. */
+    public Diagnostic withText(String headline, List<String> details) {
+        var what = details.isEmpty() ? headline : headline + ": " + String.join("; ", details);
+        var shown = details.stream().map(Shown::visible).toList();
+        return with(what, remedy(), new Parts(Shown.visible(headline), shown, hosts(), remedies()));
+    }
+
+    /** Returns this diagnostic about the hosts with these names. */
+    public Diagnostic withHosts(List<String> hosts) {
+        return with(what(), remedy(), new Parts(headline(), details(), List.copyOf(hosts), remedies()));
+    }
+
+    /** Returns this diagnostic with another {@link #remedy()}, and the same as data. */
+    public Diagnostic withRemedies(String remedy, List<Fix> remedies) {
+        return with(what(), remedy, new Parts(headline(), details(), hosts(), List.copyOf(remedies)));
+    }
+
+    /** Returns this diagnostic with secrets masked in its texts. Actions lose the arguments that the mask would change. */
+    public Diagnostic redacted(UnaryOperator<String> mask) {
+        var what = Shown.visible(mask.apply(what()));
+        var inParts = withText(mask.apply(headline()), details().stream().map(mask).toList());
+        // A secret may reach across parts, or be known only by the words before it.
+        return (inParts.what().equals(what) ? inParts : withText(what, List.of()))
+                .withRemedies(mask.apply(remedy()), remedies().stream().map(it -> it.redacted(mask)).toList());
+    }
+
+    private Diagnostic with(String what, String remedy, Parts other) {
+        return new Diagnostic(code, new Problem(severity(), where(), what, remedy), position, other);
     }
 
     /** The kind of problem. */
@@ -59,6 +104,26 @@ public final class Diagnostic implements JsonDocument {
         return problem.remedy();
     }
 
+    /** The main fact, with which {@link #what()} begins. */
+    public String headline() {
+        return parts.headline;
+    }
+
+    /** The other facts of {@link #what()}; may be empty. */
+    public List<String> details() {
+        return parts.details;
+    }
+
+    /** The names of the affected hosts; empty if the problem is not about particular hosts. */
+    public List<String> hosts() {
+        return parts.hosts;
+    }
+
+    /** The {@link #remedy()} as data: its alternatives, the least destructive first. */
+    public List<Fix> remedies() {
+        return parts.remedies;
+    }
+
     /** The name of the file or text that has the problem. */
     public Optional<String> source() {
         return Optional.of(position.source).filter(it -> !it.isEmpty());
@@ -84,12 +149,13 @@ public final class Diagnostic implements JsonDocument {
         return other instanceof Diagnostic it
                 && code.equals(it.code)
                 && problem.equals(it.problem)
-                && position.equals(it.position);
+                && position.equals(it.position)
+                && parts.equals(it.parts);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(code, problem, position);
+        return Objects.hash(code, problem, position, parts);
     }
 
     /** Returns the code, where, what and remedy in one line. */

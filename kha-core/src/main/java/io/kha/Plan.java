@@ -6,6 +6,7 @@ import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.SavedProblem;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.document.StepsText;
 import io.kha.internal.document.WorkText;
@@ -126,7 +127,7 @@ public final class Plan implements JsonDocument {
                     + cluster.name() + "\": read it with the cluster it was made for");
         }
         var problems =
-                document.problems().stream().map(PlanDocument.Coded::read).toList();
+                document.problems().stream().map(SavedProblem::read).toList();
         return new Plan(
                 Resolution.recorded(cluster, document.addresses()),
                 document.steps(),
@@ -169,7 +170,7 @@ public final class Plan implements JsonDocument {
                         PlanDocument.destroys(steps),
                         executions,
                         absent,
-                        diagnostics().stream().map(PlanDocument.Coded::of).toList(),
+                        diagnostics().stream().map(SavedProblem::of).toList(),
                         steps)
                 .write();
     }

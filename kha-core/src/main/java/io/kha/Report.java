@@ -23,9 +23,7 @@ public record Report(List<String> checks, List<Finding> findings) implements Jso
         var known = new HashMap<Finding, Symptom>();
         CheckIds.symptoms(checks).forEach(it -> known.put(it.finding(), it));
         return findings.stream()
-                .map(it -> Diagnostic.of(
-                        known.computeIfAbsent(it, Symptom::new).code(),
-                        new Problem(Problem.Severity.valueOf(it.severity().name()), it.host(), it.what(), it.remedy())))
+                .map(it -> known.computeIfAbsent(it, Symptom::new).diagnostic())
                 .toList();
     }
 

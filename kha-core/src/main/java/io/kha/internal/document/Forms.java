@@ -14,6 +14,7 @@ import io.kha.ErrorCode;
 import io.kha.EtcdMemberStatus;
 import io.kha.Event;
 import io.kha.Failover;
+import io.kha.Fix;
 import io.kha.Health;
 import io.kha.Highlight;
 import io.kha.HostStatus;
@@ -89,7 +90,10 @@ public final class Forms {
             new Form<>(Diagnostic.class)
                     .keys("code")
                     .key("retryable", it -> it.code().retryable())
-                    .keys("severity", "where", "what", "remedy", "source", "line", "column"),
+                    .keys("severity", "where", "what", "remedy", "source", "line", "column")
+                    .keys("headline", "details", "hosts", "remedies"),
+            new Form<>(Fix.class).keys("text", "actions"),
+            new Form<>(Fix.Action.class).keys("kind", "id", "hosts", "arguments"),
             new Form<>(Report.class).keys("healthy", "health", "diagnostics").optional("health"),
             new Form<>(Health.class).keys("state", "failuresTolerated", "reason", "differs"),
             new Form<>(Diagnosis.class).key("findings", it -> it.report().findings()),

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
  *
  * @param end why an apply has left this plan undone
  */
-public record PlanCodes(Map<Problem, ErrorCode> problems, List<Diagnostic> end) {
+public record PlanCodes(Map<Problem, Diagnostic> problems, List<Diagnostic> end) {
     public static PlanCodes of(List<Diagnostic> all, List<Diagnostic> end) {
         return new PlanCodes(
-                all.stream().collect(Collectors.toMap(Diagnostic::problem, Diagnostic::code, (a, b) -> a)), end);
+                all.stream().collect(Collectors.toMap(Diagnostic::problem, it -> it, (a, b) -> a)), end);
     }
 
     /** The plan with more problems. */
@@ -38,12 +38,13 @@ public record PlanCodes(Map<Problem, ErrorCode> problems, List<Diagnostic> end) 
     }
 
     public Diagnostic diagnostic(Problem problem) {
+        var known = problems.getOrDefault(problem, Diagnostic.of(ErrorCode.UNKNOWN, problem));
         var code =
                 switch (problem.where()) {
                     case Outcome.Cancelled.POSTPONED -> ErrorCode.POSTPONED;
                     case Outcome.Cancelled.WINDOW -> ErrorCode.WINDOW_CLOSED;
-                    default -> problems.getOrDefault(problem, ErrorCode.UNKNOWN);
+                    default -> known.code();
                 };
-        return Diagnostic.of(code, problem);
+        return known.withCode(code);
     }
 }

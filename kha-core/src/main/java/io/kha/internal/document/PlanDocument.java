@@ -9,12 +9,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Highlight;
 import io.kha.KhaException;
 import io.kha.PlannedStep;
-import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Agenda;
@@ -64,7 +62,7 @@ public record PlanDocument(
         List<Map<String, String>> destroys,
         int executions,
         Set<String> absent,
-        List<Coded> problems,
+        List<SavedProblem> problems,
         List<PlannedStep> steps) {
     /** The format of new plans. */
     public static final int FORMAT = 4;
@@ -90,19 +88,6 @@ public record PlanDocument(
 
         public Highlight read() {
             return Highlight.of(kind, subject, before, after, hosts, text);
-        }
-    }
-
-    /** The fields of a problem. Earlier versions wrote neither of the last two. */
-    public record Coded(
-            Problem.Severity severity, String where, String what, String remedy, String code, boolean retryable) {
-        public static Coded of(Diagnostic it) {
-            var code = it.code();
-            return new Coded(it.severity(), it.where(), it.what(), it.remedy(), code.id(), code.retryable());
-        }
-
-        public Diagnostic read() {
-            return Diagnostic.of(ErrorCode.of(code), new Problem(severity, where, what, remedy));
         }
     }
 
@@ -155,7 +140,7 @@ public record PlanDocument(
             tree.putPOJO("destroys", destroys).putPOJO("steps", written); // a tree of them would be ten times as large
             lacking(format).fieldNames().forEachRemaining(tree::remove);
             if (format < 4) {
-                tree.path("problems").forEach(it -> ((ObjectNode) it).remove(List.of("code", "retryable")));
+                tree.path("problems").forEach(it -> ((ObjectNode) it).retain(SavedProblem.BEFORE_FORMAT_4));
             }
             if (addresses.isEmpty()) {
                 tree.remove("addresses");
@@ -230,8 +215,8 @@ public record PlanDocument(
                 origin.putIfAbsent("agenda", JSON.valueToTree(Agenda.AS_IN_RECIPE));
             }
             for (var problem : tree.path("problems")) {
-                if (problem instanceof ObjectNode fields && !fields.has("code")) {
-                    fields.put("code", ErrorCode.UNKNOWN.id()).put("retryable", false);
+                if (problem instanceof ObjectNode fields) {
+                    SavedProblem.complete(fields);
                 }
             }
             var document = JSON.treeToValue(tree, PlanDocument.class);

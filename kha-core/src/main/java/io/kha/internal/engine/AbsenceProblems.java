@@ -3,6 +3,8 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +13,7 @@ import java.util.Optional;
 
 /** What a plan says of hosts that do not answer or are left out. */
 final class AbsenceProblems {
-    private static final String AGAIN = ", then plan again";
+    private static final Help AGAIN = Help.of(", then ", Remedy.RETRY);
 
     private final Cluster cluster;
     private final Facts facts;
@@ -38,12 +40,15 @@ final class AbsenceProblems {
                             "check the address, and keep the host switched off; if the host comes back, keep it in `leaving` and apply again to reset it"));
         }
         if (job.absent().contains(host.name())) {
-            return Optional.of(Problem.warning(
-                    host.name(), "the host is left out as requested: " + silence, "bring the host back" + AGAIN));
+            return Optional.of(facts.helped(
+                    Problem.warning(host.name(), "the host is left out as requested: " + silence, ""),
+                    Remedy.REACH.of(host).as("bring the host back").and(AGAIN),
+                    cluster.wording()));
         }
         var instead =
                 facts.refuses(host) ? AGAIN : job.silentAdvice(host, cluster, Remedies.canLeave(host, cluster, facts));
-        var error = Problem.error(host.name(), silence + lostLogin(host), facts.remedy(host) + instead);
+        var error = facts.helped(
+                Problem.error(host.name(), silence + lostLogin(host), ""), facts.remedy(host).and(instead), cluster.wording());
         errors.put(error, host);
         return Optional.of(facts.coded(facts.trouble(host).code(), error));
     }
@@ -70,12 +75,10 @@ final class AbsenceProblems {
         return host != null
                         && (cluster.masters().contains(host)
                                 || cluster.etcdMembers().contains(host))
-                ? Problem.error(
-                        problem.where(),
-                        problem.what(),
-                        facts.remedy(host)
-                                + AGAIN
-                                + (Remedies.canLeave(host, cluster, facts) ? Remedies.ifLost(cluster) : ""))
+                ? facts.helped(
+                        problem,
+                        facts.remedy(host).and(AGAIN, Remedies.ifLost(host).when(Remedies.canLeave(host, cluster, facts))),
+                        cluster.wording())
                 : problem;
     }
 }

@@ -4,6 +4,10 @@ import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Problem;
+import io.kha.Wording;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.FileState;
@@ -51,7 +55,7 @@ final class Facts {
     private final Map<Host, OfHost> hosts = new LinkedHashMap<>();
     private final Map<String, FileState> longFiles = new HashMap<>();
     final Map<Object, Map.Entry<Object, Object>> parsed = new HashMap<>();
-    private final Map<Problem, ErrorCode> codes = new HashMap<>();
+    final Reported.Table reports = new Reported.Table();
     private final ReadErrors readErrors = new ReadErrors();
     private final Supplier<Instant> clock;
     private final Redactor redactor;
@@ -141,12 +145,16 @@ final class Facts {
 
     /** Notes a problem's code, unless it has one. */
     Problem coded(ErrorCode code, Problem problem) {
-        codes.putIfAbsent(problem, code);
-        return problem;
+        return reports.add(reports.of(problem, code));
     }
 
-    ErrorCode code(Problem problem, ErrorCode otherwise) {
-        return codes.getOrDefault(problem, otherwise);
+    /** A problem with other help. It keeps its code. */
+    Problem helped(Problem problem, Help help, Wording wording) {
+        return reports.add(help.to(reports.of(problem, ErrorCode.UNKNOWN), wording));
+    }
+
+    Help help(Problem problem) {
+        return Help.of(reports.of(problem, ErrorCode.UNKNOWN));
     }
 
     /** Treats a host that answers like one that does not. It is neither asked nor locked again. */
@@ -183,16 +191,16 @@ final class Facts {
     }
 
     /** What to do about a host that is silent. */
-    String remedy(Host host) {
+    Help remedy(Host host) {
         if (of(host).kind == TransportException.Kind.HOST_KEY) {
-            return "find out which machine answers at this address before you do anything else";
+            return Help.manual("find out which machine answers at this address before you do anything else");
         }
         if (!refuses(host) || host.equals(Fleet.API)) {
             return Remedies.reach(host);
         }
         return of(host).kind == TransportException.Kind.AUTHENTICATION
-                ? "check the user and the key"
-                : "fix the cause that this error names";
+                ? Remedy.FIX_LOGIN.on(host)
+                : Help.manual("fix the cause that this error names");
     }
 
     /** Why the host does not answer; null when it does. */

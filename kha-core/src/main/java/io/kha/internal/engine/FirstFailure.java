@@ -5,10 +5,10 @@ import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Failure;
 import io.kha.Host;
-import io.kha.Outcome;
-import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Refusal;
 import io.kha.step.Decision;
@@ -73,11 +73,8 @@ final class FirstFailure {
     }
 
     void refused(Graph.Node node, Decision.Refused r) {
-        var usual = r.where().equals(Outcome.Cancelled.POSTPONED)
-                ? ErrorCode.POSTPONED
-                : ErrorCodes.ofStep(node.step().id());
-        var code = facts.code(Problem.error(r.where(), r.what(), r.remedy()), usual);
-        of(code, node, "", r.where() + ": " + r.what(), r.remedy());
+        var why = facts.reports.of(r, ErrorCodes.ofStep(node.step().id()));
+        of(why.code(), node, "", r.where() + ": " + r.what(), Help.of(why));
     }
 
     /** Notes that an operation has failed. */
@@ -109,23 +106,31 @@ final class FirstFailure {
     /** Notes that a host which a step needs does not answer. */
     void silent(Graph.Node node, Host host, String silence) {
         silentApi |= none() && host.equals(Fleet.API);
-        of(facts.trouble(host).code(), node, "", silence, facts.remedy(host) + ", then plan again");
+        of(facts.trouble(host).code(), node, "", silence, facts.remedy(host).and(", then ", Remedy.RETRY));
     }
 
     void of(ErrorCode code, Graph.Node node, String operation, String said, String remedy) {
         of(code, node.host().name(), node.step().id(), operation, -1, said, remedy);
     }
 
+    void of(ErrorCode code, Graph.Node node, String operation, String said, Help help) {
+        of(code, node.host().name(), node.step().id(), operation, -1, said, help);
+    }
+
+    void of(ErrorCode code, String host, String step, String operation, int exit, String said, String remedy) {
+        of(code, host, step, operation, exit, said, Help.of(remedy));
+    }
+
     void of(Refusal why) {
         var f = why.failure();
-        of(why.code(), f.host(), f.step(), f.operation(), f.exit(), f.said(), f.remedy());
+        of(why.code(), f.host(), f.step(), f.operation(), f.exit(), f.said(), Help.of(why.diagnostics().get(0)));
     }
 
     /** Removes the secrets first, because escaping the text could hide them. */
-    void of(ErrorCode code, String host, String step, String operation, int exit, String said, String remedy) {
+    void of(ErrorCode code, String host, String step, String operation, int exit, String said, Help help) {
         if (failure == null) {
-            var first = new Failure(host, step, clean(operation), exit, clean(said), redactor.masked(remedy));
-            failure = Refusal.of(code, first);
+            var first = new Failure(host, step, clean(operation), exit, clean(said), "");
+            failure = Refusal.of(code, first).with(help.error(code, wording, host, "").redacted(redactor::masked));
             listener.accept(new Event.Failed(host, step, first.said()));
         }
     }

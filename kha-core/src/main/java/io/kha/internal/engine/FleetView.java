@@ -1,12 +1,12 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
-import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.ParseCache;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -91,8 +91,8 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
-    public Problem coded(ErrorCode code, Problem problem) {
-        return facts.coded(code, problem);
+    public Reported.Table reports() {
+        return facts.reports;
     }
 
     @Override

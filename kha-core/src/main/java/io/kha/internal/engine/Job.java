@@ -8,6 +8,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.logs.Suspects;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Refusal;
 import io.kha.internal.step.Reviewer;
@@ -49,7 +50,7 @@ public interface Job {
      *
      * @param canLeave whether enough masters and members answer to go on without it, and to remove it
      */
-    String silentAdvice(Host host, Cluster cluster, boolean canLeave);
+    Help silentAdvice(Host host, Cluster cluster, boolean canLeave);
 
     /** How a caller leaves out workers that cause errors; empty if plans do not advise that. */
     Optional<WorkerAdvice> workerAdvice();

@@ -42,7 +42,7 @@ final class OneCause {
     }
 
     void add(String cause, Symptom symptom) {
-        once(new Symptom(symptom.finding(), symptom.sign(), cause, symptom.brief(), symptom.code()));
+        once(new Symptom(symptom.finding(), symptom.sign(), cause, symptom.brief(), symptom.code(), symptom.remedies()));
     }
 
     private void once(Symptom symptom) {

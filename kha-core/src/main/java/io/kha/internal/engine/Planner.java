@@ -13,8 +13,10 @@ import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Harmless;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepSeries;
 import io.kha.internal.util.Lists;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -163,13 +166,13 @@ final class Planner {
         problems.add(facts.coded(code, problem));
     }
 
-    /** Advice changes the words of problems, but not their order. Those that got no code are about the recipe itself. */
+    /** Problems that got no code are about the recipe itself. */
     private List<Diagnostic> diagnostics() {
-        var advised = absent.advised(unfit.advised(problems)).iterator();
-        var all = new ArrayList<Diagnostic>();
-        problems.forEach(it -> all.add(Diagnostic.of(
-                facts.code(it, ErrorCode.INVALID_RECIPE), facts.redactor().clean(advised.next()))));
-        return all;
+        var names = graph.hosts().stream().filter(it -> !it.equals(Fleet.API)).map(Host::name).collect(Collectors.toSet());
+        return absent.advised(unfit.advised(problems)).stream()
+                .map(it -> facts.reports.of(it, ErrorCode.INVALID_RECIPE).redacted(facts.redactor()::clean))
+                .map(it -> it.hosts().isEmpty() && names.contains(it.where()) ? it.withHosts(List.of(it.where())) : it)
+                .toList();
     }
 
     private FleetView view(@Nullable Overlay overlay) {
@@ -199,7 +202,7 @@ final class Planner {
             }
         }
         problems.addAll(unanswered.problems(unfit, facts));
-        problems.addAll(postponements.warnings());
+        problems.addAll(postponements.warnings(facts.reports));
         var refused = problems.stream().anyMatch(p -> p.severity() == Problem.Severity.ERROR);
         problems.addAll(review(refused));
         closed.forEach(it -> add(ErrorCode.HOST_REFUSED, it));
@@ -296,11 +299,12 @@ final class Planner {
                 .flatMap(h -> h.equals(Fleet.API) ? cluster.masters().stream() : Stream.of(h));
         return gates.isEmpty() || hosts.anyMatch(h -> facts.silence(h) == null)
                 ? Optional.empty()
-                : Optional.of(Problem.error(
+                : Optional.of(Reported.error(
+                                view(null),
                                 where(node),
                                 gates.get(0)
                                         + " (a health check, named as step@host) must run before the next host is changed, but its host does not answer",
-                                Remedies.reach(gates.get(0).host()) + ", then plan again"))
+                                Remedies.reach(gates.get(0).host()).and(", then ", Remedy.RETRY)))
                         .map(it ->
                                 facts.coded(facts.trouble(gates.get(0).host()).code(), it));
     }

@@ -1,10 +1,12 @@
 package io.kha.internal.engine;
 
+import io.kha.ErrorCode;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.step.Agenda;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import java.util.HashMap;
@@ -60,7 +62,7 @@ final class Postponements {
      */
     boolean holds(String step, Decision decision, BooleanSupplier needed) {
         Problem cause = null;
-        if (decision instanceof Decision.Refused it && it.where().equals(Outcome.Cancelled.POSTPONED)) {
+        if (decision instanceof Decision.Refused it && Reported.isPostponed(it)) {
             cause = Problem.warning(it.where(), it.what(), it.remedy());
             decided.putIfAbsent(step, cause);
         } else if (decision instanceof Decision.Change) {
@@ -98,14 +100,15 @@ final class Postponements {
     }
 
     /** A warning for each cause. */
-    List<Problem> warnings() {
+    List<Problem> warnings(Reported.Table reports) {
         return Lists.grouped(List.copyOf(waiting.entrySet()), Map.Entry::getValue).entrySet().stream()
-                .map(cause -> Problem.warning(
-                        cause.getKey().where(),
-                        cause.getValue().stream()
-                                .map(Map.Entry::getKey)
-                                .collect(Collectors.joining(", ", cause.getKey().what() + " (waiting: ", ")")),
-                        cause.getKey().remedy()))
+                .map(cause -> reports.of(cause.getKey(), ErrorCode.POSTPONED)
+                        .withText(
+                                cause.getValue().stream()
+                                        .map(Map.Entry::getKey)
+                                        .collect(Collectors.joining(", ", cause.getKey().what() + " (waiting: ", ")")),
+                                List.of()))
+                .map(reports::add)
                 .toList();
     }
 }

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.InitializedNodes;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Advice;
 import io.kha.internal.step.CommandNote;
@@ -45,21 +46,21 @@ public final class Remedies {
                 u.read() instanceof Read.Container
                         ? "make sure that Docker on " + u.host() + " runs, and that kha's user may use it"
                         : "find out on " + u.host() + " why kha's user cannot read this";
-            default -> reach(u.host());
+            default -> reach(u.host()).text(Wording.COMMAND);
         };
     }
 
     /** What to do about a host, or about the Kubernetes API, that does not answer. */
-    static String reach(Host host) {
+    static Help reach(Host host) {
         return host.equals(Fleet.API)
-                ? "make the apiserver of a master answer (its log says why it does not)"
-                : Remedy.REACH.in(Wording.COMMAND, host);
+                ? Help.manual("make the apiserver of a master answer (its log says why it does not)")
+                : Remedy.REACH.of(host);
     }
 
     /** The alternative for a host that will never answer again, and {@link #canLeave}. */
-    public static String ifLost(Cluster cluster) {
-        return "; if it is lost for good, move it to " + Remedy.LEAVING.in(cluster) + " and apply "
-                + Remedy.NEW_PLAN.in(cluster);
+    public static Help ifLost(Host host) {
+        return Help.alternative(
+                "; ", "if it is lost for good, move it to ", Remedy.LEAVING.on(host), " and apply ", Remedy.NEW_PLAN);
     }
 
     /** Whether there is a cluster, with enough masters and members to remove a host that does not answer. */

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.Trait;
 import java.util.Collection;
 import java.util.HashMap;
@@ -95,10 +96,10 @@ final class UnfitWorkers {
                 .forEach(host -> unfit.putIfAbsent(host, error)));
         unfit.forEach((host, error) -> facts.leaveOut(
                 host,
-                Problem.warning(
-                        host.name(),
-                        "the worker answers, but is left out as requested: " + error.what(),
-                        error.remedy())));
+                facts.helped(
+                        Problem.warning(host.name(), "the worker answers, but is left out as requested: " + error.what(), ""),
+                        facts.help(error),
+                        cluster.wording())));
         return !unfit.isEmpty();
     }
 
@@ -117,12 +118,12 @@ final class UnfitWorkers {
         var names = Stream.concat(workers.stream().limit(NAMED), Stream.of(".."))
                 .limit(workers.size())
                 .toList();
-        var way = "; or leave the worker out for now: " + advice.call().in(cluster, names);
+        var way = Help.of("or leave the worker out for now: ", advice.call().of(names).on(workers));
         return problems.stream()
                 .map(problem -> problem.severity() != Problem.Severity.ERROR
                         ? problem
                         : helps
-                                ? with(problem, way)
+                                ? facts.helped(problem, facts.help(problem).or(way), cluster.wording())
                                 : hosts(problem).stream().anyMatch(this::isNamedInVain)
                                         ? with(
                                                 problem,
@@ -131,8 +132,8 @@ final class UnfitWorkers {
                 .toList();
     }
 
-    private static Problem with(Problem error, String advice) {
-        return Problem.error(error.where(), error.what(), error.remedy() + advice);
+    private Problem with(Problem error, String remark) {
+        return facts.helped(error, facts.help(error).and(remark), cluster.wording());
     }
 
     private static Stream<Problem> errors(Collection<Problem> problems) {

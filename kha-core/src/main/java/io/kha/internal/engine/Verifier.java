@@ -11,6 +11,7 @@ import io.kha.internal.model.CheckIds;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Harmless;
@@ -18,7 +19,6 @@ import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
-import io.kha.internal.util.Shown;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -93,13 +93,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 .map(inUse -> inUse.judged(findings.symptoms(), checks, facts))
                 .orElseGet(findings::symptoms);
         var clean = judged.stream()
-                .map(found -> new Symptom(
-                        facts.redactor().clean(found.finding()),
-                        found.sign(),
-                        "",
-                        found.brief()
-                                .reworded(text -> Shown.visible(facts.redactor().clean(text))),
-                        found.code()))
+                .map(found -> found.redacted(facts.redactor()::clean))
                 .toList();
         var explained = explain.apply(clean);
         var causes = new RootCauses(
@@ -129,14 +123,11 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         boolean api = host.equals(Fleet.API);
         var cause = api ? SilentApi.cause(cluster, facts, survey).strip().replace("\n  ", " ") : "";
         var what = cause.isEmpty() ? silence : silence + "; " + cause.replace("\n", "; ");
-        var remedy = cause.isEmpty() ? remedy(host) : "fix that cause";
+        var help = cause.isEmpty() ? remedy(host) : Help.manual("fix that cause");
+        var remedy = help.text(cluster.wording());
         boolean canLeave = Remedies.canLeave(host, cluster, facts);
-        var symptom = new Symptom(new Finding(
-                Finding.Severity.ERROR,
-                ANSWERS,
-                host.name(),
-                what,
-                remedy + ", then verify again" + (canLeave ? Remedies.ifLost(cluster) : "")));
+        var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what, ""))
+                .helped(help.and(", then verify again", Remedies.ifLost(host).when(canLeave)), cluster.wording());
         if (api) {
             var next = remedy + "; " + Remedy.DIAGNOSE.in(cluster) + " collects the logs";
             return symptom.root(
@@ -158,9 +149,9 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 && file.exists();
     }
 
-    private String remedy(Host host) {
+    private Help remedy(Host host) {
         return host.equals(Fleet.API) && survey.kubeconfigs().isEmpty()
-                ? "apply a plan first, or check the masters"
+                ? Remedy.APPLY.as("apply a plan first").orAfter(", ", "or check the masters")
                 : facts.remedy(host);
     }
 
@@ -189,7 +180,8 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         for (int round = 0; round < ROUNDS; round++) {
             try {
                 readFurther(check, fleet);
-                Symptom.in(check.findings(fleet))
+                Symptom.in(check.findings(fleet)).stream()
+                        .map(it -> it.remedies().isEmpty() ? it.with(facts.reports.of(it.diagnostic().problem(), it.code())) : it)
                         .forEach(it -> findings.add(Harmless.isOwn(check) ? it : it.coded(ErrorCode.CUSTOM)));
                 return;
             } catch (UnknownRead u) {

@@ -27,6 +27,7 @@ import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreAddons;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.rotation.RotationRecipe;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Refusal;
 import io.kha.internal.step.Reviewer.Draft;
@@ -111,21 +112,25 @@ public record ClusterJob(
     }
 
     @Override
-    public String silentAdvice(Host host, Cluster cluster, boolean canLeave) {
+    public Help silentAdvice(Host host, Cluster cluster, boolean canLeave) {
         // Only an ordinary plan knows what is left of etcd.
         var lost = canLeave
-                ? Remedies.ifLost(cluster)
-                : "; if it is lost for good, " + Remedy.PLAN.in(cluster) + " shows how to continue";
+                ? Remedies.ifLost(host)
+                : Help.alternative("; ", "if it is lost for good, ", Remedy.PLAN, " shows how to continue");
         return switch (name.get(0)) {
             case APPLY ->
-                ", or plan without it: " + Remedy.PLAN_WITHOUT.in(cluster, List.of(host)) + (canLeave ? lost : "");
+                Help.alternative(", ", "or plan without it: ", Remedy.PLAN_WITHOUT.of(List.of(host)), lost.when(canLeave));
             case RENEW ->
-                (canLeave ? "; or continue without it: " + Remedy.RENEW_WITHOUT.in(cluster, List.of(host)) : "") + lost;
-            case RESET_CLUSTER -> ", or leave it as it is: " + Remedy.RESET_WITHOUT.in(cluster, host);
+                Help.alternative("; ", "or continue without it: ", Remedy.RENEW_WITHOUT.of(List.of(host)))
+                        .when(canLeave)
+                        .and(lost);
+            case RESET_CLUSTER -> Help.alternative(", ", "or leave it as it is: ", Remedy.RESET_WITHOUT.of(host));
             case RESTORE ->
-                "; or keep it switched off, and "
-                        + Restore.by(recipe).orElseThrow().without(host, cluster, canLeave);
-            default -> ", then plan again" + lost;
+                Help.alternative(
+                        "; ",
+                        "or keep it switched off, and ",
+                        Restore.by(recipe).orElseThrow().without(host, cluster, canLeave));
+            default -> Help.of(", then ", Remedy.RETRY, lost);
         };
     }
 

@@ -62,7 +62,7 @@ record RepairReview(Draft plan, Fleet fleet) {
     }
 
     private Problem refusal(String need, List<Host> out) {
-        var refused = Repairs.refusal(need, out, fleet.cluster());
+        var refused = Repairs.refusal(need, out, fleet);
         return Problem.error(refused.where(), refused.what(), refused.remedy());
     }
 

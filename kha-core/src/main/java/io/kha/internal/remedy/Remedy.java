@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Wording;
 import io.kha.step.Fleet;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,8 +15,7 @@ import java.util.stream.Stream;
  *
  * <p>{@code %s} stands for an argument. A collection becomes a list of names, and the command writes a constant in lower case.
  *
- * <p>A remedy separates its alternatives by semicolons, the least destructive first, and names a constant only for what the user should
- * do. {@code CrossingTest} follows remedies by these constants.
+ * <p>As a part of a {@link Help}, a constant is also the action that {@link Actions} gives it. {@code in} gives only the words, for a mention.
  *
  * @hidden
  */
@@ -24,6 +24,7 @@ public enum Remedy {
     PLAN("kha.plan(cluster)", "`kha plan`"),
     APPLY("kha.plan(cluster)", "`kha apply`"),
     NEW_PLAN("a new plan of kha.plan(cluster)", "the definition again"),
+    RETRY("plan again", "plan again"),
     PLAN_ABSENT("kha.plan(cluster, name)", "`kha apply --absent NAME`"),
     PLAN_WITHOUT("plan(cluster, %s)", "--absent %s"),
     STAGES("plan and apply each of kha.stages(cluster)", "run `kha apply` without a saved plan"),
@@ -69,6 +70,7 @@ public enum Remedy {
 
     // What an operator does in an incident
     REACH("make %s reachable", "make %s reachable"),
+    FIX_LOGIN("check the user and the key", "check the user and the key"),
     ALLOW_EVICTION("let the PDB allow an eviction", "let the PDB allow an eviction"),
     MAKE_ROOM("fix what prevents the pods from running", "fix what prevents the pods from running"),
     GIVE_KEYS("define the encryption keys again", "define the encryption keys again"),
@@ -205,6 +207,31 @@ public enum Remedy {
         this.command = command;
     }
 
+    /** Returns the words and the action. */
+    public Help of(Object... arguments) {
+        return Help.of(new Help.Named(this, List.of(arguments)), Actions.of(this, List.of(arguments)));
+    }
+
+    /** Returns the words, and the action for these hosts. */
+    public Help on(Object hosts) {
+        return of(hosts).on(hosts);
+    }
+
+    /** Returns the action in other words. */
+    public Help as(String words) {
+        return of().as(words);
+    }
+
+    /** Tells to carry out an operation: a program gets a plan from its call, and the command also applies it. */
+    public Help run(Object... arguments) {
+        return Help.of(new Help.Words("apply the plan of ", "run "), of(arguments));
+    }
+
+    /** Returns the words without the action. */
+    public Help mention(Object... arguments) {
+        return Help.of(new Help.Named(this, List.of(arguments)));
+    }
+
     /** Returns the form for this wording. */
     public String in(Wording wording, Object... arguments) {
         return filled(wording == Wording.JAVA ? java : command, wording, arguments);
@@ -258,7 +285,7 @@ public enum Remedy {
                 : argument;
     }
 
-    private static Object forCommand(Object argument) {
+    static Object forCommand(Object argument) {
         if (argument instanceof Collection<?> names) {
             return names.stream().map(Object::toString).collect(Collectors.joining(","));
         }

@@ -1,6 +1,5 @@
 package io.kha.internal.step;
 
-import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.step.Fleet;
@@ -24,8 +23,8 @@ public interface PlannedFleet extends Fleet {
     /** The error about a host that is left out because another cluster has it. */
     Optional<Problem> foreign(Host host);
 
-    /** See {@link ErrorCodes#give}. */
-    Problem coded(ErrorCode code, Problem problem);
+    /** See {@link Reported}. */
+    Reported.Table reports();
 
     /** Why a host that was asked does not answer. */
     Optional<TransportException> trouble(Host host);

@@ -3,6 +3,8 @@ package io.kha.internal.step;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Failure;
+import io.kha.Wording;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
 
@@ -16,6 +18,18 @@ public record Refusal(Failure failure, List<Diagnostic> diagnostics) {
     public static Refusal of(ErrorCode code, Failure it) {
         var what = it.operation().isEmpty() ? it.said() : it.operation() + ": " + it.said();
         return new Refusal(it, List.of(Diagnostics.error(code, it.host(), what, it.remedy())));
+    }
+
+    /** The refusal with this help in place of its remedy. */
+    public Refusal helped(Help help, Wording wording) {
+        return with(help.to(diagnostics.get(0), wording));
+    }
+
+    /** The refusal with the remedies of a diagnostic. */
+    public Refusal with(Diagnostic help) {
+        var worded = worded(code(), failure.said(), help.remedy());
+        return new Refusal(
+                worded.failure, List.of(worded.diagnostics.get(0).withRemedies(help.remedy(), help.remedies())));
     }
 
     public ErrorCode code() {

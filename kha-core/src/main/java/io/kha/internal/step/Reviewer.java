@@ -4,6 +4,7 @@ import io.kha.ErrorCode;
 import io.kha.Outcome;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.remedy.Help;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
@@ -38,6 +39,10 @@ public interface Reviewer {
         /** Leaves a step to a later plan, as if it had decided {@link io.kha.step.Decision#postponed}. */
         public void postpone(String step, String what, String remedy) {
             requests.postponed().putIfAbsent(step, Problem.warning(Outcome.Cancelled.POSTPONED, what, remedy));
+        }
+
+        public void postpone(String step, String what, Help help) {
+            requests.postponed().putIfAbsent(step, Reported.warning(fleet, Outcome.Cancelled.POSTPONED, what, help));
         }
     }
 

@@ -1,19 +1,28 @@
 package io.kha.internal.step;
 
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Finding;
+import io.kha.Fix;
+import io.kha.Problem;
+import io.kha.Wording;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.util.Shown;
+import io.kha.step.Fleet;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A finding with what a report has to know of it, so that nothing depends on its words.
  *
  * @param cause names what other checks may have met too, and a report tells once; empty for none
  * @param code {@link ErrorCode#UNKNOWN} for the one that follows from the sign, or else from the check
+ * @param remedies the finding's remedy as data; empty if there are only its words
  */
-public record Symptom(Finding finding, Sign sign, String cause, Brief brief, ErrorCode code) {
+public record Symptom(Finding finding, Sign sign, String cause, Brief brief, ErrorCode code, List<Fix> remedies) {
     public Symptom {
         if (code.equals(ErrorCode.UNKNOWN)) {
             code = switch (sign) {
@@ -42,7 +51,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     }
 
     public Symptom(Finding finding, Sign sign, String cause) {
-        this(finding, sign, cause, Brief.of(finding), ErrorCode.UNKNOWN);
+        this(finding, sign, cause, Brief.of(finding), ErrorCode.UNKNOWN, List.of());
     }
 
     public Symptom(Finding finding) {
@@ -100,7 +109,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     }
 
     public Symptom coded(ErrorCode other) {
-        return new Symptom(finding, sign, cause, brief, other);
+        return new Symptom(finding, sign, cause, brief, other, remedies);
     }
 
     public Symptom worded(String what, String remedy) {
@@ -109,7 +118,34 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
                 sign,
                 cause,
                 brief,
-                code);
+                code,
+                remedy.equals(finding.remedy()) ? remedies : List.of());
+    }
+
+    /** The symptom with this help in place of its finding's remedy. */
+    public Symptom helped(Help help, Wording wording) {
+        return with(help.to(diagnostic(), wording));
+    }
+
+    /** The symptom with the words and remedies of a diagnostic. */
+    public Symptom with(Diagnostic it) {
+        var worded = worded(it.what(), it.remedy()).finding;
+        return new Symptom(
+                worded, sign, cause, brief.equals(Brief.of(finding)) ? Brief.of(worded) : brief, code, it.remedies());
+    }
+
+    /** The symptom as a report keeps it. */
+    public Symptom redacted(UnaryOperator<String> mask) {
+        var it = with(diagnostic().redacted(mask));
+        return new Symptom(
+                it.finding, sign, "", brief.reworded(text -> Shown.visible(mask.apply(text))), code, it.remedies);
+    }
+
+    public Diagnostic diagnostic() {
+        var severity = Problem.Severity.valueOf(finding.severity().name());
+        var it = Diagnostic.of(code, new Problem(severity, finding.host(), finding.what(), finding.remedy()))
+                .withHosts(brief.hosts().stream().filter(host -> !host.equals(Fleet.API.name())).toList());
+        return remedies.isEmpty() ? it : it.withRemedies(finding.remedy(), remedies);
     }
 
     /** Marks this as a root cause, whose own words are short enough for the top of a report. */
@@ -123,12 +159,12 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
 
     public Symptom root(Rank rank, List<String> hosts, String what, String next) {
         return new Symptom(
-                finding, sign, cause, new Brief(rank, hosts, what, next, brief.detail(), brief.consequences()), code);
+                finding, sign, cause, new Brief(rank, hosts, what, next, brief.detail(), brief.consequences()), code, remedies);
     }
 
     /** Counts more consequences. */
     public Symptom explaining(int more) {
-        return new Symptom(finding, sign, cause, brief.explaining(more), code);
+        return new Symptom(finding, sign, cause, brief.explaining(more), code, remedies);
     }
 
     /** What this adds to the consequences of its own cause. */

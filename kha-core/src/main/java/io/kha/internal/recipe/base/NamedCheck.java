@@ -3,7 +3,10 @@ package io.kha.internal.recipe.base;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.step.Reported;
 import io.kha.step.Check;
+import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.List;
@@ -43,6 +46,14 @@ public abstract class NamedCheck implements Check {
 
     protected final Finding error(String host, String what, String remedy) {
         return new Finding(Finding.Severity.ERROR, id, host, what, remedy);
+    }
+
+    protected final Finding error(Fleet fleet, String host, String what, Help help) {
+        return Reported.finding(fleet, Finding.Severity.ERROR, id, host, what, help);
+    }
+
+    protected final Finding warning(Fleet fleet, String host, String what, Help help) {
+        return Reported.finding(fleet, Finding.Severity.WARNING, id, host, what, help);
     }
 
     protected final Finding warning(String host, String what, String remedy) {

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -45,7 +46,8 @@ public final class AbsentProxiesNoted extends FixedReadsStep {
         for (var node : Where.nodes(cluster)) {
             var known = fleet.answers(node) ? masters : known(node, fleet).orElse(masters);
             if (Collections.disjoint(known, masters)) {
-                return Decision.refused(
+                return Reported.refused(
+                        fleet,
                         node.name(),
                         Repairs.absence(List.of(node), cluster) + ", and its API proxy lists only the masters "
                                 + String.join(", ", known) + ", which are all being removed",

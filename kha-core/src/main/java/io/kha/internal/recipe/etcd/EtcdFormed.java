@@ -7,6 +7,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -79,7 +80,8 @@ public final class EtcdFormed extends NamedStep {
     private static Optional<Decision> mayExist(Seen seen, Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
         if (fleet.answering(members).size() < members.size()) {
-            return Optional.of(Decision.refused(
+            return Optional.of(Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "some etcd members do not answer, and they may hold an existing etcd cluster's data, so kha does not bootstrap a new etcd cluster",
                     Repairs.backOrForgotten(fleet.cluster().etcdMembers(), fleet)));

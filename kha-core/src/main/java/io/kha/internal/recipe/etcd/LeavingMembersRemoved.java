@@ -8,6 +8,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -48,7 +49,8 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
         }
         var away = Repairs.away(cluster.etcdMembers(), fleet);
         if (!away.isEmpty()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     "etcd",
                     "an etcd member is to be removed, but " + Repairs.absence(away, cluster),
                     SurvivingMembers.wayBack(fleet));

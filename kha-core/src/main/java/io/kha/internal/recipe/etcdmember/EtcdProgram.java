@@ -136,7 +136,7 @@ public final class EtcdProgram extends NamedStep {
         }
         var away = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         if (!away.isEmpty()) { // the restart would be postponed, and any reboot would upgrade one member
-            return Repairs.refusal("a change of the etcd binaries needs all members", away, fleet.cluster());
+            return Repairs.refusal("a change of the etcd binaries needs all members", away, fleet);
         }
         var now = PlannedFleet.advisory(fleet).seen(seen.host());
         boolean placed = NeededOps.file(now, NextEtcdSent.PATH, "0755", next).isEmpty();

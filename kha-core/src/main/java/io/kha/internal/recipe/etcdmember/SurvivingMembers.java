@@ -11,6 +11,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
@@ -45,7 +46,7 @@ public final class SurvivingMembers {
     }
 
     /** What to do about members that are away. They can only leave an etcd that exists and has a quorum. */
-    public static String wayBack(Fleet planned) {
+    public static Help wayBack(Fleet planned) {
         var fleet = PlannedFleet.advisory(planned); // a plan expects etcd to be healthy after its waits
         var members = fleet.cluster().etcdMembers();
         if (ControlPlane.existingCluster(fleet).isEmpty()) {
@@ -54,7 +55,7 @@ public final class SurvivingMembers {
         var lost = 2 * fleet.answering(members).size() <= members.size()
                 && of(fleet).stream()
                         .noneMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)));
-        return lost ? remedy(fleet) : Repairs.wayBackAmong(members, fleet);
+        return lost ? Help.of(remedy(fleet)) : Repairs.wayBackAmong(members, fleet);
     }
 
     /** What to do about an etcd without a quorum. */

@@ -18,6 +18,7 @@ import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -90,7 +91,8 @@ public final class KubeadmInit extends NamedStep {
             return Decision.of("super-admin.conf is still on the host", cleaning);
         }
         if (!ControlPlane.allAnswer(fleet)) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     "control plane",
                     "some masters do not answer, and one of them may have a control plane already, so kha does not create a new cluster",
                     Repairs.backOrForgotten(fleet.cluster().masters(), fleet));

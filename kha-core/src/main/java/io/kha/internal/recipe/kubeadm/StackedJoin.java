@@ -6,6 +6,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -35,7 +36,8 @@ public final class StackedJoin extends NamedStep implements MaintenanceStep {
         }
         return ControlPlane.allAnswer(fleet)
                 ? join.decide(seen, fleet)
-                : Decision.refused(
+                : Reported.refused(
+                        fleet,
                         "etcd",
                         "an etcd member is to be added, but "
                                 + Repairs.absence(ControlPlane.away(fleet), fleet.cluster()),

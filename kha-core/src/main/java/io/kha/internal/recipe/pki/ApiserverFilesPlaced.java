@@ -49,7 +49,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
             }
             if (!ControlPlane.allAnswer(fleet)
                     && Roles.isMaster(seen)) { // once the file is there, the edit cannot be taken back
-                return Repairs.refusal("turning encryption on needs all masters", ControlPlane.away(fleet), cluster);
+                return Repairs.refusal("turning encryption on needs all masters", ControlPlane.away(fleet), fleet);
             }
             if (EncryptionFile.isRewriteNoted(fleet)) { // a new master may outlive those that know
                 ops.add(EncryptionFile.REWRITE.begin());

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.LineEndings;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
@@ -105,7 +106,8 @@ public enum CaFiles {
                         || masterWithKey(fleet).isPresent()
                         || ControlPlane.allAnswer(fleet)
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
+                : Optional.of(Reported.refused(
+                        fleet,
                         certificate(),
                         "some masters do not answer, and one of them may have this file",
                         Repairs.backOrForgotten(fleet.cluster().masters(), fleet)));

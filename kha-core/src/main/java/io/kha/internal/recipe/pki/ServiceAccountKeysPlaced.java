@@ -8,6 +8,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
@@ -85,7 +86,8 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep {
             return lost.get();
         }
         if (keepers.isEmpty() && !ControlPlane.allAnswer(fleet)) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     PUBLIC,
                     "some masters do not answer, and one of them may have this file",
                     Repairs.backOrForgotten(fleet.cluster().masters(), fleet));

@@ -91,7 +91,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
             return Decision.satisfied(); // like any stage that is run again
         }
         if (!cluster.outForRepair().isEmpty()) {
-            return Repairs.refusal("a rotation of CAs or keys needs all hosts", cluster.outForRepair(), cluster);
+            return Repairs.refusal("a rotation of CAs or keys needs all hosts", cluster.outForRepair(), fleet);
         }
         // A live host leaves only after its successor's join, which waits for this stage. etcd does not restart in it.
         var joinsWait = note.filter(RotationNote::hasTwoSigners).isPresent();

@@ -94,7 +94,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
                         || !ReadyWorkloads.isReady(Repairs.node(node, fleet)))
                 .findFirst()
                 .map(node -> Repairs.postponement(
-                        "the restart of kube-proxy needs all nodes", List.of(node), fleet.cluster()));
+                        "the restart of kube-proxy needs all nodes", List.of(node), fleet));
     }
 
     @Override

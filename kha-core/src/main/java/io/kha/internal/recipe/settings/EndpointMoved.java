@@ -21,6 +21,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -67,7 +68,8 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
             return Optional.empty();
         }
         if (!Where.nodes(cluster).stream().allMatch(fleet::answers)) {
-            return Optional.of(Decision.refused(
+            return Optional.of(Reported.refused(
+                    fleet,
                     "endpoint",
                     "a move of the endpoint needs all nodes, and some do not answer",
                     Repairs.wayBackAmong(Where.nodes(cluster), fleet)));

@@ -19,6 +19,7 @@ import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -62,7 +63,9 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 .map(Host::name)
                 .toList();
         if (!absent.isEmpty()) {
-            return refused(
+            return Reported.refused(
+                    fleet,
+                    KubeletServing.SETTING,
                     WOULD_FAIL + "on these hosts, which do not answer and so get no serving certificate: "
                             + String.join(", ", absent),
                     Repairs.wayBackAmong(Where.nodes(fleet.cluster()), fleet));

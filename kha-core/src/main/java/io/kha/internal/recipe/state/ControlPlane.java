@@ -54,6 +54,6 @@ public final class ControlPlane {
 
     /** Postpones work that would leave a master behind. */
     public static Decision needsAll(Fleet fleet, String work) {
-        return Repairs.postponement(work + " needs all masters", away(fleet), fleet.cluster());
+        return Repairs.postponement(work + " needs all masters", away(fleet), fleet);
     }
 }

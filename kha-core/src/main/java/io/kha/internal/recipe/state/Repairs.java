@@ -8,8 +8,10 @@ import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -25,16 +27,19 @@ public final class Repairs {
     }
 
     /** The refusal of work that cannot do without these hosts. */
-    public static Decision.Refused refusal(String need, List<Host> out, Cluster cluster) {
-        return new Decision.Refused(
+    public static Decision.Refused refusal(String need, List<Host> out, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return Reported.refused(
+                fleet,
                 among(out, cluster).isEmpty() ? out.get(0).name() : "outForRepair",
                 need + ", but " + absence(out, cluster),
                 wayBack(out, cluster));
     }
 
     /** Postpones work that cannot do without these hosts. */
-    public static Decision postponement(String need, List<Host> away, Cluster cluster) {
-        return Decision.postponed(need + ", but " + absence(away, cluster), wayBack(away, cluster));
+    public static Decision postponement(String need, List<Host> away, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return Reported.postponed(fleet, need + ", but " + absence(away, cluster), wayBack(away, cluster));
     }
 
     /** Says why kha cannot reach these hosts. */
@@ -45,21 +50,22 @@ public final class Repairs {
     }
 
     /** The remedy for hosts that are out for repair, or do not answer. */
-    public static String wayBack(List<Host> away, Cluster cluster) {
-        return back(away, cluster) + "; if that cannot be done, move "
-                + Lists.few(away.stream().map(Host::name).toList()) + " to " + Remedy.LEAVING.in(cluster)
-                + (away.stream().anyMatch(cluster.masters()::contains) ? " and " + Remedy.ADD_MASTER.in(cluster) : "");
+    public static Help wayBack(List<Host> away, Cluster cluster) {
+        var names = Lists.few(away.stream().map(Host::name).toList());
+        return back(away, cluster)
+                .or("if that cannot be done, move " + names + " to ", Remedy.LEAVING.on(away))
+                .and(Help.of(" and ", Remedy.ADD_MASTER).when(away.stream().anyMatch(cluster.masters()::contains)));
     }
 
     /** The same for those of some hosts that are away. */
-    public static String wayBackAmong(List<Host> hosts, Fleet fleet) {
+    public static Help wayBackAmong(List<Host> hosts, Fleet fleet) {
         return wayBack(away(hosts, fleet), fleet.cluster());
     }
 
     /** The same while there is no cluster which they could leave. */
-    public static String backOrForgotten(List<Host> hosts, Fleet fleet) {
+    public static Help backOrForgotten(List<Host> hosts, Fleet fleet) {
         var away = away(hosts, fleet);
-        return back(away, fleet.cluster()) + "; if that cannot be done, " + Remedy.FORGET.in(fleet, away);
+        return back(away, fleet.cluster()).or("if that cannot be done, ", Remedy.FORGET.of(away));
     }
 
     /** Those of some hosts that do not answer. */
@@ -67,11 +73,12 @@ public final class Repairs {
         return hosts.stream().filter(host -> !fleet.answers(host)).toList();
     }
 
-    private static String back(List<Host> away, Cluster cluster) {
-        return Lists.few(away.stream()
-                .map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH)
-                        .in(cluster, host.name()))
-                .toList());
+    private static Help back(List<Host> away, Cluster cluster) {
+        var each = away.stream()
+                .map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH).of(host))
+                .toList();
+        return Help.of(each.toArray())
+                .as(Lists.few(each.stream().map(it -> it.text(cluster.wording())).toList()));
     }
 
     /** A host's Node as it is now; a missing node if it has none. */

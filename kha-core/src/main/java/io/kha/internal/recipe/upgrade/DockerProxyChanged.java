@@ -7,6 +7,7 @@ import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -66,7 +67,8 @@ public final class DockerProxyChanged extends DrainingStep {
         var members = fleet.cluster().etcdMembers();
         return member(seen, fleet)
                 .flatMap(member -> fleet.answering(members).size() < members.size()
-                        ? Optional.of(Decision.refused(
+                        ? Optional.of(Reported.refused(
+                                fleet,
                                 "etcd",
                                 "a restart of Docker stops an etcd member, and some members do not answer",
                                 Repairs.wayBackAmong(members, fleet)))

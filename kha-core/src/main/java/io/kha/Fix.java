@@ -1,0 +1,137 @@
+package io.kha;
+
+import io.kha.internal.util.Shown;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** One way to solve a problem: actions to take in order. See {@link Diagnostic#remedies()}. Immutable. */
+public final class Fix implements JsonDocument {
+    private final String text;
+    private final List<Action> actions;
+
+    private Fix(String text, List<Action> actions) {
+        this.text = Shown.visible(text);
+        this.actions = List.copyOf(actions);
+    }
+
+    /** Returns a fix with these actions. Without any, it gets the one action {@code manual}. */
+    public static Fix of(String text, List<Action> actions) {
+        return new Fix(
+                text,
+                actions.isEmpty() ? List.of(Action.of(Action.MANUAL, "manual", List.of(), Map.of())) : actions);
+    }
+
+    /** The fix in words, with the conditions under which it applies. */
+    public String text() {
+        return text;
+    }
+
+    /** What to do, in order; at least one action. */
+    public List<Action> actions() {
+        return actions;
+    }
+
+    Fix redacted(UnaryOperator<String> mask) {
+        return new Fix(mask.apply(text), actions.stream().map(it -> it.redacted(mask)).toList());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Fix it && text.equals(it.text) && actions.equals(it.actions);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(text, actions);
+    }
+
+    /** Returns the {@link #text()}. */
+    @Override
+    public String toString() {
+        return text;
+    }
+
+    /** One thing to do. It is the same for each {@link Wording}. Later versions may add kinds, ids and arguments. Immutable. */
+    public static final class Action implements JsonDocument {
+        /** The kind of a call of kha, such as {@code apply} or {@code restore}. */
+        public static final String CALL = "call";
+
+        /** The kind of an edit of the definition, such as {@code set} with the arguments {@code path} and {@code value}. */
+        public static final String EDIT = "edit";
+
+        /** The kind of a shell command to run as root on each of the hosts. It is in the argument {@code command}. */
+        public static final String COMMAND = "command";
+
+        /** The kind of work for a person. */
+        public static final String MANUAL = "manual";
+
+        private final String kind;
+        private final String id;
+        private final List<String> hosts;
+        private final Map<String, String> arguments;
+
+        private Action(String kind, String id, List<String> hosts, Map<String, String> arguments) {
+            this.kind = Objects.requireNonNull(kind, "kind");
+            this.id = Objects.requireNonNull(id, "id");
+            this.hosts = List.copyOf(hosts);
+            this.arguments = Collections.unmodifiableMap(new TreeMap<>(arguments));
+        }
+
+        /** Returns an action. */
+        public static Action of(String kind, String id, List<String> hosts, Map<String, String> arguments) {
+            return new Action(kind, id, hosts, arguments);
+        }
+
+        /** {@link #CALL}, {@link #EDIT}, {@link #COMMAND} or {@link #MANUAL}. */
+        public String kind() {
+            return kind;
+        }
+
+        /** Which action this is. Ids are stable; the manual's reference of JSON lists them with their arguments. */
+        public String id() {
+            return id;
+        }
+
+        /** The names of the hosts that the action takes, such as those to reset or to leave out. */
+        public List<String> hosts() {
+            return hosts;
+        }
+
+        /** The arguments by name. One that only the user can choose is missing. */
+        public Map<String, String> arguments() {
+            return arguments;
+        }
+
+        /** An argument with a secret is dropped, so that no program writes asterisks into a definition. */
+        private Action redacted(UnaryOperator<String> mask) {
+            var kept = new TreeMap<>(arguments);
+            kept.values().removeIf(it -> !mask.apply(it).equals(it));
+            return new Action(kind, id, hosts, kept);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Action it
+                    && kind.equals(it.kind)
+                    && id.equals(it.id)
+                    && hosts.equals(it.hosts)
+                    && arguments.equals(it.arguments);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(kind, id, hosts, arguments);
+        }
+
+        /** Returns the kind, the id, the hosts and the arguments in one line. */
+        @Override
+        public String toString() {
+            return Shown.visible(
+                    kind + " " + id + (hosts.isEmpty() ? "" : " " + hosts) + (arguments.isEmpty() ? "" : " " + arguments));
+        }
+    }
+}

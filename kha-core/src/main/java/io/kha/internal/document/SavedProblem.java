@@ -1,0 +1,55 @@
+package io.kha.internal.document;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.Fix;
+import io.kha.Problem;
+import io.kha.internal.util.JsonTrees;
+import java.util.List;
+import java.util.Map;
+
+/** A {@link Diagnostic} in a saved plan. Earlier versions wrote only the first four fields, or the first six. */
+public record SavedProblem(
+        Problem.Severity severity,
+        String where,
+        String what,
+        String remedy,
+        String code,
+        boolean retryable,
+        String headline,
+        List<String> details,
+        List<String> hosts,
+        List<SavedFix> remedies) {
+    static final List<String> BEFORE_FORMAT_4 = List.of("severity", "where", "what", "remedy");
+
+    public record SavedFix(String text, List<SavedAction> actions) {
+        Fix read() {
+            return Fix.of(text, actions.stream().map(it -> Fix.Action.of(it.kind, it.id, it.hosts, it.arguments)).toList());
+        }
+    }
+
+    public record SavedAction(String kind, String id, List<String> hosts, Map<String, String> arguments) {}
+
+    public static SavedProblem of(Diagnostic it) {
+        ObjectNode fields = JsonTrees.JSON.valueToTree(it.toMap());
+        return JsonTrees.JSON.convertValue(fields.remove(List.of("source", "line", "column")), SavedProblem.class);
+    }
+
+    /** Adds the fields that an earlier version did not write. */
+    static void complete(ObjectNode fields) {
+        if (!fields.has("code")) {
+            fields.put("code", ErrorCode.UNKNOWN.id()).put("retryable", false);
+        }
+        if (!fields.has("headline")) {
+            fields.put("headline", "");
+            List.of("details", "hosts", "remedies").forEach(fields::putArray);
+        }
+    }
+
+    public Diagnostic read() {
+        var plain = Diagnostic.of(ErrorCode.of(code), new Problem(severity, where, what, remedy)).withHosts(hosts);
+        var it = details.isEmpty() ? plain : plain.withText(headline, details);
+        return remedies.isEmpty() ? it : it.withRemedies(remedy, remedies.stream().map(SavedFix::read).toList());
+    }
+}

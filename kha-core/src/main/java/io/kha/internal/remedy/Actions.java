@@ -1,0 +1,124 @@
+package io.kha.internal.remedy;
+
+import io.kha.Fix.Action;
+import io.kha.Host;
+import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.SecretRule;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** What each {@link Remedy} means to a program. Ids and the names of arguments are stable, and listed in the reference of JSON. */
+final class Actions {
+    private Actions() {}
+
+    static Action of(Remedy remedy, List<Object> arguments) {
+        Object first = arguments.isEmpty() ? List.of() : arguments.get(0);
+        var text = Remedy.forCommand(first).toString();
+        return switch (remedy) {
+            case PLAN -> call("plan");
+            case APPLY, NEW_PLAN, PLAN_ABSENT -> call("apply");
+            case STAGES -> call("apply-stages");
+            case RETRY, PLAN_WITHOUT, RESTORE_WITHOUT -> on(call("retry"), first);
+            case TAKE_OVER, TAKE_OVER_AGAIN -> call("take-over");
+            case ADOPT -> call("adopt");
+            case ACCESS, ANY_ACCESS -> call("kubeconfig");
+            case CERTIFICATES, STATUS_CERTIFICATES -> call("status");
+            case DIAGNOSE -> call("diagnose");
+            case BACKUP_FROM, BACKUP_FROM_ANY -> on(call("backup-survivor"), first);
+            case SNAPSHOTS -> call("snapshots");
+            case COPY_SNAPSHOT -> call("copy-snapshot");
+            case RESTORE, RESTORE_UNREAD -> call("restore");
+            case UNDO_RESTORE, UNDO_AGAIN -> call("undo-restore");
+            case RENEW, RENEW_WITHOUT -> on(call("renew"), first);
+            case ROTATE -> call("rotate");
+            case ROTATE_STAGE, ROTATE_KEYS -> Action.of(Action.CALL, "rotate", List.of(), Map.of("stage", text));
+            case RESET_HOST, RESET_HOSTS -> on(call("reset-hosts"), first);
+            case RESET, RESET_CLUSTER, RESET_WITHOUT -> on(call("reset-cluster"), first);
+
+            case LEAVING -> edit("move-hosts", "leaving");
+            case OUT_FOR_REPAIR -> edit("add-hosts", "outForRepair");
+            case END_REPAIR -> on(edit("remove-hosts", "outForRepair"), first);
+            case FORGET -> on(edit("remove-hosts", ""), first);
+            case ADD_MASTER -> edit("add", "masters");
+            case ACCEPT_PDBS -> edit("add", "maintenance.acceptPdbs", json(names(first)));
+            case IGNORE_PREFLIGHT -> edit("add", "kubeadm.ignorePreflight", json(names(first)));
+            case MERGE_SETTINGS -> text.contains(SecretRule.MASK) ? edit("merge", "") : edit("merge", "", text);
+            case SET_VERSION -> set("kubernetes", text);
+            case SET_NODE_PROXY -> set("endpoint", "nodeProxy");
+            case NGINX_PACKAGED -> set("endpoint.nginx.mode", "packaged");
+            case APISERVER_PROXY -> set("kubeadm.apiserverProxy", true);
+            case KUBEADM_TIMEOUT -> set("kubeadm.timeout", "15m");
+            case ETCD_IMAGE -> set("etcd.image", text);
+            case SET_ETCD_MODE -> set("etcd.mode", text);
+            case ETCD_FLAG -> set("etcd.extraArgs." + arguments.get(1), arguments.get(2).toString());
+            case DEFINE_STACKED -> set("etcd.stacked", true);
+            case PROGRAMS_PRESENT -> set("programs", "present");
+            case PROGRAMS_APT -> edit("remove", "programs");
+            case SELINUX_PERMISSIVE -> set("system.selinuxPermissive", true);
+            case CGROUPS_V1 ->
+                edit("merge", "kubeadm", "{kubelet: {failCgroupV1: false}, ignorePreflight: [SystemVerification]}");
+            case GIVE_KEYS -> edit("set", "kubeadm.encryptionKeys");
+            case MTU -> edit("set", "network.mtu");
+            case DNS_UPSTREAM -> edit("set", "dns.upstream");
+            case VIP_INTERFACE, INTERFACE -> edit("set", "endpoint.on");
+            case DEFINE_EXTERNAL -> edit("set", "etcd");
+            case ETCD_PROGRAMS -> edit("set", "etcd.programs");
+            case ETCD_DATA -> edit("set", "etcd.dataDir");
+            case ETCD_PEER_PORT -> edit("set", "etcd.peerPort");
+            case EXISTING_ETCD, ETCD_CREDENTIALS -> edit("set", "etcd.existing");
+            case PROGRAMS_FOLDER -> edit("set", "programs.folder");
+            case PROGRAMS_ARCHIVE -> edit("set", "programs.archive");
+            case EXTRA_VOLUMES -> edit("set", "kubeadm.extraVolumes");
+            case SIGNED_IN -> edit("set", "binaries.signedIn");
+            case CLUSTER_CA -> edit("set", "pki.clusterCa");
+            case SET_ENDPOINT -> Action.of(Action.MANUAL, "use-endpoint", List.of(), Map.of("address", text));
+
+            case REACH -> on(manual("make-reachable"), first);
+            case FIX_LOGIN -> on(manual("fix-login"), first);
+            case ALLOW_EVICTION -> manual("allow-eviction");
+            case MAKE_ROOM -> manual("let-pods-run");
+            case AS_IN_BACKUP -> manual("match-backup");
+            default -> manual("manual");
+        };
+    }
+
+    static Action on(Action it, Object hosts) {
+        return Action.of(it.kind(), it.id(), names(hosts), it.arguments());
+    }
+
+    static Action manual(String id) {
+        return Action.of(Action.MANUAL, id, List.of(), Map.of());
+    }
+
+    static Action command(String command) {
+        return Action.of(Action.COMMAND, "run", List.of(), Map.of("command", command));
+    }
+
+    static Action set(String path, Object value) {
+        return edit("set", path, json(value));
+    }
+
+    static Action edit(String id, String path) {
+        return Action.of(Action.EDIT, id, List.of(), Map.of("path", path));
+    }
+
+    private static Action edit(String id, String path, String yaml) {
+        return Action.of(Action.EDIT, id, List.of(), Map.of("path", path, "value", yaml));
+    }
+
+    private static Action call(String id) {
+        return Action.of(Action.CALL, id, List.of(), Map.of());
+    }
+
+    private static String json(Object value) {
+        return JsonTrees.JSON.valueToTree(value).toString();
+    }
+
+    private static List<String> names(Object some) {
+        Collection<?> all = some instanceof Collection<?> many ? many : List.of(some);
+        return all.stream()
+                .map(it -> it instanceof Host host ? host.name() : it.toString())
+                .toList();
+    }
+}

@@ -1,0 +1,186 @@
+package io.kha.internal.remedy;
+
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.Fix;
+import io.kha.KhaException;
+import io.kha.Wording;
+import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Lists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What to do about a problem: alternatives, the least destructive first. Its text in either wording and its {@link Fix fixes} both follow
+ * from its parts. Immutable.
+ *
+ * <p>A part is a {@link Remedy}, another help, a {@link Diagnostic} for its remedies, a {@link Fix.Action} that has no words of its own,
+ * or anything else as text.
+ */
+public final class Help {
+    public static final Help NONE = new Help(List.of());
+
+    private final List<Object> parts;
+
+    record Named(Remedy remedy, List<Object> arguments) {}
+
+    record Words(String java, String command) {}
+
+    private record Alternative(String separator) {}
+
+    private Help(List<Object> parts) {
+        this.parts = parts;
+    }
+
+    public static Help of(Object... parts) {
+        return NONE.and(parts);
+    }
+
+    /** An alternative to whatever this is appended to. */
+    public static Help alternative(String separator, Object... parts) {
+        return of(new Alternative(separator), of(parts));
+    }
+
+    /** A shell command for a host, shown in backticks. */
+    public static Help command(Object hosts, String command) {
+        return of("`" + command + "`", Actions.command(command)).on(hosts);
+    }
+
+    /** Work for a person that has to be done before or after other actions. */
+    public static Help manual(String words) {
+        return of(words, Actions.manual("manual"));
+    }
+
+    /** An edit without words: gives the key at a dotted path a value that JSON can express. */
+    public static Help set(String path, Object value) {
+        return of(Actions.set(path, value));
+    }
+
+    /** An edit without words, whose value the user has to choose. */
+    public static Help set(String path) {
+        return of(Actions.edit("set", path));
+    }
+
+    /** An edit without words: removes the key at a dotted path. */
+    public static Help remove(String path) {
+        return of(Actions.edit("remove", path));
+    }
+
+    /** Continues the last alternative. */
+    public Help and(Object... more) {
+        var all = new ArrayList<>(parts);
+        for (var part : more) {
+            if (part instanceof Remedy remedy) {
+                all.addAll(remedy.of().parts);
+            } else if (part instanceof Help help) {
+                all.addAll(help.parts);
+            } else if (!part.equals("")) {
+                all.add(part);
+            }
+        }
+        return new Help(List.copyOf(all));
+    }
+
+    /** Adds an alternative after a semicolon, unless it is empty. */
+    public Help or(Object... more) {
+        return orAfter("; ", more);
+    }
+
+    /** Adds an alternative after other punctuation, unless it is empty. */
+    public Help orAfter(String separator, Object... more) {
+        var next = of(more);
+        return next.isEmpty() ? this : isEmpty() ? next : and(alternative(separator, next));
+    }
+
+    public Help when(boolean condition) {
+        return condition ? this : NONE;
+    }
+
+    /** Gives all actions so far these hosts: a host, a name, or a collection of either. */
+    public Help on(Object hosts) {
+        return new Help(parts.stream()
+                .map(part -> part instanceof Fix.Action it ? Actions.on(it, hosts) : part)
+                .toList());
+    }
+
+    /** The same actions in other words, which may be empty. */
+    public Help as(String words) {
+        return of(words).and(parts.stream().filter(Fix.Action.class::isInstance).toArray());
+    }
+
+    public boolean isEmpty() {
+        return parts.isEmpty();
+    }
+
+    /** Only the words, for a place that has no room for data. */
+    public String text(Wording wording) {
+        return parts.stream().map(it -> words(it, wording)).collect(Collectors.joining());
+    }
+
+    public List<Fix> fixes(Wording wording) {
+        var fixes = new ArrayList<Fix>();
+        var text = new StringBuilder();
+        var actions = new ArrayList<Fix.Action>();
+        for (var part : Lists.with(parts.stream().flatMap(Help::opened).toList(), new Alternative(""))) {
+            if (part instanceof Fix.Action action) {
+                actions.add(action);
+            } else if (!(part instanceof Alternative)) {
+                text.append(words(part, wording));
+            } else if (!text.isEmpty()) {
+                fixes.add(Fix.of(text.toString(), actions));
+                text.setLength(0);
+                actions.clear();
+            }
+        }
+        return fixes;
+    }
+
+    /** The problem with this help in place of its own. */
+    public Diagnostic to(Diagnostic problem, Wording wording) {
+        return problem.withRemedies(text(wording), fixes(wording));
+    }
+
+    public Diagnostic error(ErrorCode code, Wording wording, String where, String headline, String... details) {
+        return to(Diagnostics.error(code, where, "", "").withText(headline, List.of(details)), wording);
+    }
+
+    public KhaException exception(ErrorCode code, Wording wording, String headline, String... details) {
+        var it = error(code, wording, "", headline, details);
+        return new KhaException(List.of(it), it.what() + ": " + it.remedy(), null);
+    }
+
+    private static Stream<Object> opened(Object part) {
+        return part instanceof Diagnostic it
+                ? it.remedies().stream()
+                        .map(fix -> of(fix.text()).and(fix.actions().toArray()))
+                        .reduce(NONE, Help::or)
+                        .parts
+                        .stream()
+                : Stream.of(part);
+    }
+
+    private static String words(Object part, Wording wording) {
+        if (part instanceof Named it) {
+            return it.remedy.in(wording, it.arguments.toArray());
+        } else if (part instanceof Words it) {
+            return wording == Wording.JAVA ? it.java : it.command;
+        } else if (part instanceof Alternative it) {
+            return it.separator;
+        } else if (part instanceof Diagnostic it) {
+            return it.remedy();
+        }
+        return part instanceof Fix.Action ? "" : part.toString();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Help it && parts.equals(it.parts);
+    }
+
+    @Override
+    public int hashCode() {
+        return parts.hashCode();
+    }
+}
