@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.etcd;
 
 import io.kha.internal.simulation.base.Changes;
+import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Processes;
@@ -134,6 +135,7 @@ public final class EtcdClusters {
 
     private Optional<Running> member(SimulatedHost host, EtcdSettings settings, List<Running> sofar) {
         if (settings.shadowed()
+                || !Disks.canWrite(host, settings.database())
                 || !settings.certificates().stream()
                         .allMatch(c -> host.file(c).isFile()
                                 && !HostParts.of(host).validity.expired(c))) {

@@ -35,6 +35,7 @@ public final class Defaults {
         fleet.program("grep", Defaults::grep);
         fleet.program("date", (host, argv, input) -> Program.ok(host.now().getEpochSecond() + "\n"));
         fleet.program("df", Defaults::df);
+        fleet.program("mount", Disks::mount);
         fleet.program("cat", Defaults::cat);
         fleet.program("ls", Defaults::ls);
         fleet.program("rm", (host, argv, input) -> {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of one host. Guarded by the fleet's lock. */
 public final class Files {
-    private static final List<String> VOLATILE = List.of("/run/", "/tmp/", "/sys/class/net/", "/sys/fs/bpf/");
+    static final List<String> VOLATILE = List.of("/run/", "/tmp/", "/sys/class/net/", "/sys/fs/bpf/");
 
     /** The entry at a path; a link's bytes are its target. Digests of the bytes are kept, because files are read more than written. */
     public static final class Node {
@@ -255,6 +255,7 @@ public final class Files {
 
     /** Removes a file or a link; a folder is refused. */
     public void remove(String path) {
+        Disks.requireWritable(this, path);
         var old = node(path);
         if (old != null && old.kind() == Kind.DIRECTORY) {
             throw new OpFailure(1, "rm: cannot remove '" + path + "': Is a directory");
@@ -265,6 +266,7 @@ public final class Files {
 
     /** Removes a path and all below it. */
     public void removeTree(String path) {
+        Disks.requireWritable(this, path);
         changes.mark();
         below(path).forEach(p -> put(p, null));
         put(path, null);
@@ -371,6 +373,7 @@ public final class Files {
     }
 
     private void requireSpace(String path) {
+        Disks.requireWritable(this, path);
         if (full && VOLATILE.stream().noneMatch(path::startsWith)) {
             throw new OpFailure(1, path + ": No space left on device");
         }

@@ -2,7 +2,7 @@ package io.kha.internal.simulation.kubernetes;
 
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.FleetParts;
-import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.LoadedCertificates;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
@@ -25,10 +25,9 @@ record Leases(SimulatedFleet fleet, ApiObjects objects) {
     boolean lead(String component) {
         var running = new ArrayList<String>();
         for (var host : FleetParts.of(fleet).hosts.of(component)) {
-            var kubeconfig = "/etc/kubernetes/" + component.replace("kube-", "") + ".conf";
             if (host.reachable()
                     && Processes.runs(host, component)
-                    && !HostParts.of(host).validity.expired(kubeconfig)
+                    && !LoadedCertificates.expired(host, component)
                     && !ApiServers.in(fleet).isElsewhere(host, objects)) {
                 running.add(identity(host, component));
             }

@@ -16,6 +16,7 @@ import io.kha.internal.simulation.host.Dockerd;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
+import io.kha.internal.simulation.host.LoadedCertificates;
 import io.kha.internal.simulation.kubeadm.KubeadmCertificates;
 import io.kha.internal.simulation.kubeadm.KubeadmEtcd;
 import io.kha.internal.simulation.kubeadm.KubeadmFiles;
@@ -138,7 +139,10 @@ public final class ClusterPrograms {
             case "init" -> new KubeadmInit().run(host, argv, input);
             case "join" -> new KubeadmJoin().run(host, argv, input);
             case "reset" -> new KubeadmReset().run(host, argv, input);
-            case "alpha", "certs" -> KubeadmCertificates.renew(host, argv);
+            case "alpha", "certs" -> {
+                LoadedCertificates.keep(host, argv.get(argv.indexOf("renew") + 1));
+                yield KubeadmCertificates.renew(host, argv);
+            }
             default -> Defaults.unknown(argv);
         };
     }

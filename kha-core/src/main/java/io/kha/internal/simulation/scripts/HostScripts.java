@@ -13,6 +13,7 @@ import io.kha.internal.simulation.host.Accounts;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.LoadedCertificates;
 import io.kha.internal.simulation.host.Openssl;
 import io.kha.internal.simulation.host.Restarts;
 import io.kha.internal.simulation.host.StaticPods;
@@ -154,6 +155,13 @@ final class HostScripts implements Program {
                     "update" -> {} // simulated programs take all flags and fields, and have no updates
             default -> Defaults.unknown(argv);
         }
+        LoadedCertificates.restarted(
+                host,
+                switch (argv.get(2)) {
+                    case "renew", "upgrade", "end-control-plane", "reset", "rebuild" -> StaticPods.CONTROL_PLANE;
+                    case "restart-pod", "set-control-plane", "rotate-control-plane" -> arguments;
+                    default -> List.of();
+                });
         Restarts.of(host, restartedPods(host, argv.get(2), arguments));
         return Program.ok("");
     }

@@ -3,8 +3,10 @@ package io.kha.internal.simulation.transport;
 import io.kha.internal.logs.LastErrors;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.LoadedCertificates;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -44,6 +46,10 @@ record Answers(SimulatedFleet fleet) {
             return Program.ok(HostFiles.answer(parts.files.listed()));
         } else if (LastErrors.is(read)) {
             return Program.ok(""); // a simulated host has no logs
+        } else if (read instanceof Read.Command c && c.argv().indexOf("disk-faults") == 3) {
+            return Program.ok(Disks.faults(host, c.argv().subList(4, c.argv().size())));
+        } else if (read instanceof Read.Command c && c.argv().indexOf("stale-processes") == 3) {
+            return Program.ok(LoadedCertificates.stale(host));
         } else if (read instanceof Read.Command c) {
             return FleetParts.of(fleet).runProgram(host, c.argv(), new byte[0]);
         }

@@ -3,6 +3,7 @@ package io.kha.internal.simulation.transport;
 import io.kha.internal.simulation.faults.Faults;
 import io.kha.internal.simulation.faults.PowerLost;
 import io.kha.internal.simulation.host.Copies;
+import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.Failure;
 import io.kha.testing.Point;
@@ -54,6 +55,9 @@ public final class SimulatedConnection extends BatchingConnection {
             var op = batch.ops().get(i);
             var failure = shared.faults.at(host.name(), op, shared.traffic.next(host.name()));
             requireOpen(); // much can happen while things go wrong
+            if (!(op instanceof Op.Await)) {
+                requireDisk(op.describe(), op.timeout());
+            }
             if (failure == null) {
                 Copies.bring(host, op, watch);
                 try {
@@ -213,6 +217,7 @@ public final class SimulatedConnection extends BatchingConnection {
 
     private void lookAtLease(String holder, boolean breaking) {
         requireOpen();
+        requireDisk("the lease", PATIENCE);
         var failure = shared.faults.at(host.name(), Point.Kind.LEASE);
         requireOpen();
         if (failure != null) {
@@ -251,6 +256,14 @@ public final class SimulatedConnection extends BatchingConnection {
             shared.open.remove(this);
             HostParts.of(host).lease.free(this);
         });
+    }
+
+    private void requireDisk(String at, Duration patience) {
+        if (Disks.isStalled(host)) {
+            close();
+            shared.elapse(patience);
+            throw new TransportException(Kind.TIMEOUT, host.name(), "no answer to \"" + at + "\"");
+        }
     }
 
     private void requireOpen() {
