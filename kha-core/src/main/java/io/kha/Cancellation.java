@@ -74,6 +74,10 @@ public final class Cancellation {
         return isRequested() || isExpired();
     }
 
+    Outcome beforeStart(Plan plan) {
+        return explain(new Outcome.Cancelled(0, plan.after(PartialApply.NONE)));
+    }
+
     /** Gives an apply that only the deadline has stopped the code for that. */
     Outcome explain(Outcome outcome) {
         if (!(outcome instanceof Outcome.Cancelled it)

@@ -350,7 +350,7 @@ public final class Kha implements AutoCloseable {
         Objects.requireNonNull(listener, "listener");
         var own = Objects.requireNonNull(cancellation, "cancellation").child();
         return calls.run(
-                "apply", cluster.name(), Kind.PLANNING, own, () -> own.explain(new Outcome.Cancelled(0, plan)), it -> {
+                "apply", cluster.name(), Kind.PLANNING, own, () -> own.beforeStart(plan), it -> {
                     plan.orThrow();
                     requireApi(); // the plan may have been made elsewhere
                     return own.explain(it.shown(plan, recipe, HostNames.of(cluster, absent), listener, own));

@@ -29,6 +29,19 @@ public sealed interface Outcome extends JsonDocument {
      * @param remaining the steps that were not applied; to continue, plan again
      */
     record Failed(Failure failure, int changes, Plan remaining) implements Outcome {
+        /**
+         * The sorted names of the hosts that were or may have been changed, with {@code kubernetes-api} for requests to
+         * the API. kha's locks and history do not count.
+         */
+        public List<String> changedHosts() {
+            return remaining.partial.hosts();
+        }
+
+        /** How many of the remaining steps were started but not verified. They may be partly or fully applied. */
+        public int unverified() {
+            return remaining.partial.unverified();
+        }
+
         /** The kind of failure, which tells whether a retry can help. */
         public ErrorCode code() {
             return Diagnostics.code(diagnostics());
@@ -41,7 +54,7 @@ public sealed interface Outcome extends JsonDocument {
                 return failure.message() + "\n  the plan was refused: nothing was changed or destroyed";
             }
             return failure.message() + "\n  " + Plan.counted(changes, "change") + (changes == 1 ? " was" : " were")
-                    + " made, " + remain(remaining);
+                    + (changedHosts().isEmpty() ? " made, " : " completed, ") + remain(remaining);
         }
     }
 
@@ -57,6 +70,16 @@ public sealed interface Outcome extends JsonDocument {
 
         /** The {@link Problem#where()} of the {@link #reason()} for postponed work. */
         public static final String POSTPONED = "postponed";
+
+        /** See {@link Failed#changedHosts()}. */
+        public List<String> changedHosts() {
+            return remaining.partial.hosts();
+        }
+
+        /** See {@link Failed#unverified()}. */
+        public int unverified() {
+            return remaining.partial.unverified();
+        }
 
         /** Says that the window is closed and which nodes remain, or else why work is postponed; empty after a mere cancellation. */
         public Optional<Problem> reason() {
@@ -93,7 +116,7 @@ public sealed interface Outcome extends JsonDocument {
     }
 
     private static String remain(Plan plan) {
-        return plan.changes() + (plan.changes() == 1 ? " remains" : " remain");
+        return plan.changes() + (plan.changes() == 1 ? " remains" : " remain") + plan.partial.text();
     }
 
     /**

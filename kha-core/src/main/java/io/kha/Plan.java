@@ -38,6 +38,7 @@ public final class Plan implements JsonDocument {
     private final PlanOrigin origin;
     private final PlanCodes codes;
     private final List<Highlight> highlights;
+    final PartialApply partial;
 
     /** The cluster and the revision that the plan is for, as far as its format tells. */
     private record Basis(int format, String identity, int revision, boolean updatesHistory) {}
@@ -52,7 +53,9 @@ public final class Plan implements JsonDocument {
             Basis basis,
             PlanOrigin origin,
             List<Highlight> highlights,
-            PlanCodes codes) {
+            PlanCodes codes,
+            PartialApply partial) {
+        this.partial = partial;
         this.codes = codes;
         this.cluster = cluster;
         this.steps = List.copyOf(steps);
@@ -66,12 +69,19 @@ public final class Plan implements JsonDocument {
     }
 
     private Plan copy(Basis basis, PlanOrigin origin, List<Highlight> highlights) {
-        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, codes);
+        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, codes, partial);
+    }
+
+    /** This plan as the rest of an apply. */
+    Plan after(PartialApply apply) {
+        return apply.equals(partial)
+                ? this
+                : new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, codes, apply);
     }
 
     /** For {@link PlanCodes}. */
     Plan withCodes(PlanCodes other) {
-        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, other);
+        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, other, partial);
     }
 
     /** Why an apply has left this plan undone. */
@@ -108,7 +118,7 @@ public final class Plan implements JsonDocument {
         var basis = new Basis(PlanDocument.FORMAT, "", 0, false);
         var none = PlanCodes.of(List.of(), List.of());
         return new Plan(
-                resolved, steps, problems, executions, absent, false, basis, PlanOrigin.UNKNOWN, List.of(), none);
+                resolved, steps, problems, executions, absent, false, basis, PlanOrigin.UNKNOWN, List.of(), none, PartialApply.NONE);
     }
 
     /**
@@ -138,7 +148,8 @@ public final class Plan implements JsonDocument {
                 new Basis(document.format(), document.identity(), document.revision(), document.updatesHistory()),
                 document.origin(),
                 document.highlights().stream().map(PlanDocument.Said::read).toList(),
-                PlanCodes.of(problems, List.of()));
+                PlanCodes.of(problems, List.of()),
+                PartialApply.NONE);
     }
 
     /**
@@ -186,7 +197,7 @@ public final class Plan implements JsonDocument {
                 .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
                 .toList();
         var known = new PlanCodes(codes.problems(), List.of());
-        return new Plan(cluster, steps, problems, executions, absent, false, basis, origin, kept, known);
+        return new Plan(cluster, steps, problems, executions, absent, false, basis, origin, kept, known, partial);
     }
 
     /**

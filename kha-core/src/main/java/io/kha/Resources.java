@@ -5,6 +5,7 @@ import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
+import io.kha.internal.engine.SentChanges;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.model.SameCluster;
 import io.kha.internal.operations.BackupRun;
@@ -128,12 +129,13 @@ final class Resources implements AutoCloseable {
                     plan, recipe, () -> inventories.fetched(plan.cluster(), progress, cancellation), absent, restores);
         } catch (KhaException e) {
             if (cancellation.isCancelled()) { // during a download
-                return new Outcome.Cancelled(0, plan);
+                return cancellation.beforeStart(plan);
             }
             throw e;
         }
         Runnable idle = progress instanceof Screen screen ? screen::redraw : () -> {};
-        return engine.apply(plan, job, author, events, idle, cancellation);
+        var sent = new SentChanges();
+        return PartialApply.added(engine.apply(plan, job, author, events, idle, cancellation, sent), sent);
     }
 
     /** Applies a plan with the display of its progress, and keeps a failure for a diagnosis. */

@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -59,6 +61,7 @@ abstract class ChangingCommand extends ClusterCommand {
 
     private boolean betweenStages;
     private int earlierChanges;
+    private final Set<String> changedHosts = new TreeSet<>();
 
     abstract Plan plan(Kha kha, Cluster cluster) throws IOException;
 
@@ -171,6 +174,7 @@ abstract class ChangingCommand extends ClusterCommand {
                 people().println("Nothing of this plan was left: nothing was built, changed or destroyed now.");
             }
             report(text(outcome) + (outcome instanceof Outcome.Applied done ? rest(plan, done) : ""), outcome);
+            plan.steps().forEach(step -> changedHosts.add(step.host())); // for the document of a later stage
             if (!goesOn && outcome instanceof Outcome.Applied) {
                 suggestNext(plan);
             }
@@ -215,6 +219,9 @@ abstract class ChangingCommand extends ClusterCommand {
             var document = outcome.toMap();
             int changes = outcome.match(Outcome.Applied::changes, Outcome.Failed::changes, Outcome.Cancelled::changes);
             document.put("changes", earlierChanges + changes);
+            changedHosts.addAll(outcome.<List<String>>match(
+                    done -> List.of(), Outcome.Failed::changedHosts, Outcome.Cancelled::changedHosts));
+            document.replace("changedHosts", List.copyOf(changedHosts));
             result(text, document);
             if (json() && outcome instanceof Outcome.Failed) {
                 terminal().err().println(terminal().shown(text));

@@ -11,6 +11,7 @@ import io.kha.PlannedStep;
 import io.kha.internal.engine.CallLog;
 import io.kha.internal.engine.Connections;
 import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.SentChanges;
 import io.kha.internal.operations.ClusterJob;
 import io.kha.internal.recipe.drift.DriftCheck;
 import io.kha.k8s.KubernetesApi;
@@ -83,7 +84,7 @@ class ReleasedHostsTest {
                 changes.add("runtime/settings");
             }
             assertEquals(changes, steps(plan), plan.diff());
-            var outcome = engine.apply(plan, job, "this test", e -> {}, () -> {}, Cancellation.create());
+            var outcome = engine.apply(plan, job, "this test", e -> {}, () -> {}, Cancellation.create(), new SentChanges());
             assertEquals(Outcome.Applied.class, outcome.getClass(), outcome.toString());
             var second = engine.plan(cluster, job);
             assertEquals(Set.of(), steps(second), second.diff());

@@ -69,10 +69,11 @@ public final class Forms {
             new Form<>(RunEvent.class).keys("cluster", "run", "time", "took", "event"),
             new Form<>(Outcome.class).key("outcome", Forms::kind).keys("diagnostics"),
             new Form<>(Outcome.Failed.class)
-                    .keys("code")
+                    .keys("code", "changedHosts", "unverified")
                     .key("retryable", it -> it.code().retryable())
                     .replace("remaining", it -> it.remaining().changes()),
             new Form<>(Outcome.Cancelled.class)
+                    .keys("changedHosts", "unverified")
                     .key("code", it -> Diagnostics.code(it.diagnostics()))
                     .key("retryable", it -> Diagnostics.code(it.diagnostics()).retryable())
                     .replace("remaining", it -> it.remaining().changes())

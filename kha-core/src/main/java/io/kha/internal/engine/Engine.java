@@ -158,7 +158,7 @@ public final class Engine implements AutoCloseable {
      * @param idle runs in every second without an event
      */
     public Outcome apply(
-            Plan given, Job job, String author, Consumer<RunEvent> listener, Runnable idle, Cancellation cancellation)
+            Plan given, Job job, String author, Consumer<RunEvent> listener, Runnable idle, Cancellation cancellation, SentChanges sent)
             throws InterruptedException {
         var plan = given;
         connections.use(given.cluster());
@@ -214,7 +214,7 @@ public final class Engine implements AutoCloseable {
             cells.computed.put(
                     Plan.class, Optional.of(given)); // for FleetCache.applied: a fresh plan may name fewer losses
             return new Runner(
-                            plan, job, connections, facts, survey, cells, source::now, reporter, cancellation, closing)
+                            plan, job, connections, facts, survey, cells, source::now, reporter, cancellation, closing, sent)
                     .run(recorder);
         } finally {
             connections.release();
@@ -235,7 +235,7 @@ public final class Engine implements AutoCloseable {
         var before = outages;
         outages = outages(cluster, SHORT_OUTAGE, event -> {}, host -> false);
         try {
-            apply(plan, job, "", event -> {}, () -> {}, Cancellation.create()).orThrow();
+            apply(plan, job, "", event -> {}, () -> {}, Cancellation.create(), new SentChanges()).orThrow();
         } finally {
             outages = before;
         }

@@ -23,7 +23,7 @@ record RunEnd(
     }
 
     /** @param changed the hosts that the steps have changed by their end */
-    Outcome after(Steps steps, Recorder recorder, Set<String> changed) throws InterruptedException {
+    Outcome after(Steps steps, Recorder recorder, Set<String> changed, SentChanges sent) throws InterruptedException {
         int before = connections.executions();
         var whole = false;
         Refusal failed;
@@ -33,6 +33,7 @@ record RunEnd(
             failed = failure.explained(plan.cluster(), survey);
         } catch (CancelledException e) {
             listener.abandon();
+            sent.abandon(connections.tasks()::busy);
             failed = failure.first();
         }
         var remaining = schedule.remaining(plan, connections.executions() - before, changed);

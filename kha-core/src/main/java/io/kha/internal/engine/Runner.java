@@ -50,6 +50,7 @@ final class Runner {
     private final LateReads lateReads;
     private final Set<Host> busy = new HashSet<>();
     private final Set<String> changed = new HashSet<>();
+    private final SentChanges sent;
     private final SecondCheck secondCheck;
     private boolean apiWasDown;
 
@@ -63,7 +64,9 @@ final class Runner {
             Supplier<Instant> clock,
             EventReporter listener,
             Cancellation cancellation,
-            ClosingTime closing) {
+            ClosingTime closing,
+            SentChanges sent) {
+        this.sent = sent;
         this.plan = plan;
         this.job = job;
         this.graph = new Graph(
@@ -85,7 +88,7 @@ final class Runner {
         var tries = new GateTries(plan.cluster(), connections, survey, failure, listener, clock, cancellation, closing);
         this.turns = new NodeTurns(graph, schedule, tries, closing);
         this.awaited = new Awaited(graph);
-        this.secondCheck = new SecondCheck(() -> view(null, cells), survey, facts, failure, this::idle);
+        this.secondCheck = new SecondCheck(() -> view(null, cells), survey, facts, failure);
         this.lateReads = new LateReads(
                 graph, connections, survey, facts, failure, listener, busy::add, this::idle, this::apiMayStart);
         this.recovery = new Recovery(plan.cluster(), graph, connections, facts, survey, failure, listener, this::idle);
@@ -93,7 +96,7 @@ final class Runner {
 
     Outcome run(Recorder recorder) throws InterruptedException {
         return new RunEnd(plan, job, connections, survey, schedule, counter, failure, closing, listener)
-                .after(() -> steps(recorder), recorder, changed);
+                .after(() -> steps(recorder), recorder, changed, sent);
     }
 
     private void steps(Recorder recorder) throws InterruptedException {
@@ -212,7 +215,7 @@ final class Runner {
             } else if (batch.ops.isEmpty()) {
                 awaited.passed(node);
                 schedule.done(node);
-                counter.done(node, false);
+                counter.done(node, sent.hasStarted(node.step().id(), host.name())); // read back after a lost reply
                 continue;
             }
             batch.nodes.add(node);
@@ -252,7 +255,9 @@ final class Runner {
         var outdated = facts.outdated(host);
         var work = new Lookout(plan.cluster(), job, connections, clock, failure::none)
                 .over(host, batch, epoch, watch, w -> survey.execution(host, () -> batch.toBatch(epoch.run()), w));
+        sent.submitted(host, batch);
         connections.tasks().submit(host, work, (reply, trouble) -> {
+            sent.ended(host, reply);
             if (reply != null) {
                 survey.outages().answered(host);
                 if (outdated.getAsBoolean()) {
@@ -304,20 +309,20 @@ final class Runner {
                 break;
             }
             if (!result.ok()) {
+                done(batch, secondCheck.satisfiedBefore(batch.owners.get(i), batch));
                 recovery.failed(host, batch, i, result);
                 return;
             }
         }
-        secondCheck.prove(host, batch, again -> proven(host, batch, again));
+        secondCheck.prove(host, batch, passed -> {
+            idle(host);
+            done(batch, passed);
+        });
     }
 
-    private void proven(Host host, StepBatch batch, Set<Graph.Node> again) {
-        idle(host);
+    private void done(StepBatch batch, List<Graph.Node> passed) {
         gates.changed(batch.owners);
-        for (var node : batch.nodes) {
-            if (again.contains(node)) {
-                continue;
-            }
+        for (var node : passed) {
             var worked = batch.owners.contains(node);
             if (worked) {
                 awaited.worked(node);

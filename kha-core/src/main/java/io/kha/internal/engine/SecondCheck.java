@@ -12,11 +12,11 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -28,22 +28,37 @@ final class SecondCheck {
     private final Survey survey;
     private final Facts facts;
     private final FirstFailure failure;
-    private final Consumer<Host> idle;
     private final Map<Graph.Node, Integer> waitedAgain = new HashMap<>();
 
-    /** @param idle is called for a host whose step has failed */
-    SecondCheck(Supplier<Fleet> hosts, Survey survey, Facts facts, FirstFailure failure, Consumer<Host> idle) {
+    SecondCheck(Supplier<Fleet> hosts, Survey survey, Facts facts, FirstFailure failure) {
         this.hosts = hosts;
         this.survey = survey;
         this.facts = facts;
         this.failure = failure;
-        this.idle = idle;
     }
 
-    /** @param passed is given the steps that only have to wait again; it is not called after a failure */
-    void prove(Host host, StepBatch batch, Consumer<Set<Graph.Node>> passed) {
+    /** The steps ahead of a failed one that are satisfied, by the reads that follow even a failed batch. */
+    List<Graph.Node> satisfiedBefore(Graph.Node failed, StepBatch batch) {
+        var fleet = hosts.get();
+        return batch.nodes.stream()
+                .takeWhile(node -> !node.equals(failed))
+                .filter(node -> isSatisfied(node, fleet))
+                .toList();
+    }
+
+    private static boolean isSatisfied(Graph.Node node, Fleet fleet) {
+        try {
+            return node.decide(fleet) instanceof Decision.Satisfied;
+        } catch (UnknownRead u) {
+            return false;
+        }
+    }
+
+    /** @param passed is given the steps that are finished, also ahead of one that fails */
+    void prove(Host host, StepBatch batch, Consumer<List<Graph.Node>> passed) {
         var fleet = hosts.get();
         var again = new HashSet<Graph.Node>();
+        var finished = new ArrayList<Graph.Node>();
         for (var node : batch.nodes) {
             try {
                 var decision = node.decide(fleet);
@@ -59,19 +74,20 @@ final class SecondCheck {
                         survey.submit(host, batch.reads, () -> prove(host, batch, passed));
                         return;
                     }
-                    unchanged(host, node, c, batch.started(node));
+                    unchanged(host, node, c, batch.started(node), () -> passed.accept(finished));
                     return;
                 }
                 if (decision instanceof Decision.Refused r) {
-                    idle.accept(host);
+                    passed.accept(finished);
                     failure.refused(node, r);
                     return;
                 }
+                finished.add(node);
             } catch (UnknownRead u) {
                 if (u.why() == UnknownRead.Why.UNASKED) {
                     survey.submit(u.host(), u.reads(), () -> prove(host, batch, passed));
                 } else {
-                    idle.accept(host);
+                    passed.accept(finished);
                     failure.unreadable(
                             node,
                             "cannot read " + ReadName.of(u.read()) + " after the change",
@@ -83,11 +99,11 @@ final class SecondCheck {
         }
         again.forEach(
                 node -> waitedAgain.merge(node, 1, Integer::sum)); // here: what is read in between repeats no wait
-        passed.accept(again);
+        passed.accept(finished);
     }
 
     /** A program that the step has started may have ended at once. Then its log has the cause. */
-    private void unchanged(Host host, Graph.Node node, Decision.Change change, List<String> started) {
+    private void unchanged(Host host, Graph.Node node, Decision.Change change, List<String> started, Runnable first) {
         var read = LastErrors.read(Duration.ofMinutes(1), started);
         Runnable fail = () -> {
             var logged = facts.find(host, read) instanceof CommandAnswer answer ? answer.out() : "";
@@ -96,7 +112,7 @@ final class SecondCheck {
             var remedy = Harmless.isOwn(node.step())
                     ? "something on the host reverted the change: find what does that, then plan again"
                     : "correct the step, so that it is satisfied after its operations, then plan again";
-            idle.accept(host);
+            first.run();
             failure.of(
                     ErrorCode.OPERATION_FAILED,
                     node,

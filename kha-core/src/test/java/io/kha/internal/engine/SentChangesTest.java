@@ -1,0 +1,93 @@
+package io.kha.internal.engine;
+
+import static io.kha.internal.engine.Bench.*;
+import static org.junit.jupiter.api.Assertions.*;
+
+import io.kha.Cancellation;
+import io.kha.Kha;
+import io.kha.Messages;
+import io.kha.Outcome;
+import io.kha.step.Decision;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.testing.Fault;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class SentChangesTest {
+    private final Bench bench = new Bench();
+    private final Placement[] steps = {
+        on("m1", file("/opt/a", "x")),
+        on("m1", file("/opt/b", "x")),
+        on("m1", file("/opt/c", "x")),
+        on("m2", file("/opt/d", "x")).after("file/opt/c")
+    };
+
+    private Outcome.Failed failed(Kha kha) {
+        return assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(bench.cluster)));
+    }
+
+    @Test
+    void stepsAheadOfAFailedOperationCount() {
+        bench.fleet.failAt(p -> p.op() instanceof Op.WriteFile it && it.path().equals("/opt/b"), Fault.exit(1, "no"));
+        try (var kha = bench.kha(steps)) {
+            var failed = failed(kha);
+            assertEquals(1, failed.changes());
+            assertEquals(kha.plan(bench.cluster).changes(), failed.remaining().changes());
+            assertEquals(List.of("m1"), failed.toMap().get("changedHosts"));
+            var text = Messages.of(failed);
+            assertTrue(text.endsWith("3 remain (1 started but not verified); changes were sent to m1"), text);
+
+            var again = kha.apply(failed.remaining(), event -> {}, Cancellation.after(Duration.ZERO));
+            assertEquals(List.of(), assertInstanceOf(Outcome.Cancelled.class, again).changedHosts());
+            assertEquals(3, kha.apply(failed.remaining()).orThrow().changes());
+        }
+    }
+
+    @Test
+    void stepsAheadOfAFailedSecondCheckCount() {
+        var endless = step("endless", List.of(), (seen, fleet) -> Decision.change("again", run(Map.of(), "true")));
+        try (var kha = bench.kha(steps[0], on("m1", endless), steps[1])) {
+            var failed = failed(kha);
+            assertEquals(List.of(1, 2), List.of(failed.changes(), failed.unverified()));
+        }
+    }
+
+    @Test
+    void aHostThatDiesInItsBatchIsNamed() {
+        bench.fleet.failAt(p -> p.op() instanceof Op.WriteFile it && it.path().equals("/opt/b"), Fault.powerCut());
+        try (var kha = bench.kha(steps)) {
+            var failed = failed(kha);
+            assertEquals(List.of("m1"), failed.changedHosts());
+            assertEquals(2, failed.unverified());
+        }
+    }
+
+    @Test
+    void aCancelledApplyNamesTheRunningHostAndNotTheQueuedOnes() {
+        var stop = Cancellation.create();
+        var released = new CompletableFuture<Boolean>();
+        bench.fleet.failAt(
+                p -> {
+                    if (!p.is(Op.WriteFile.class)) {
+                        return false;
+                    }
+                    stop.cancel();
+                    return released.completeOnTimeout(false, 3, TimeUnit.SECONDS).join();
+                },
+                Fault.silence());
+        var recipe = Recipe.of(List.of(everywhere(file("/opt/a", "x"))));
+        try (var kha = Kha.over(bench.fleet, o -> o.parallelism(1).recipe(recipe))) {
+            var outcome = kha.apply(kha.plan(bench.cluster), event -> {}, stop);
+            released.complete(false);
+            var cancelled = assertInstanceOf(Outcome.Cancelled.class, outcome);
+            assertEquals(List.of("m1"), cancelled.changedHosts());
+            assertEquals(1, cancelled.unverified());
+        }
+    }
+}
