@@ -2,7 +2,6 @@ package io.kha.internal.simulation.kubernetes;
 
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.FleetParts;
-import io.kha.internal.simulation.host.LoadedCertificates;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;

@@ -6,7 +6,6 @@ import io.kha.internal.simulation.etcd.FlannelDaemon;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
-import io.kha.internal.simulation.host.Openssl;
 import io.kha.internal.simulation.host.Trust;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;

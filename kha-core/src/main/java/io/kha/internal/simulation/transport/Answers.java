@@ -6,7 +6,7 @@ import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.internal.simulation.host.LoadedCertificates;
+import io.kha.internal.simulation.kubernetes.LoadedCertificates;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;

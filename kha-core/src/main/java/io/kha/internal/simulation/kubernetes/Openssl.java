@@ -1,9 +1,10 @@
-package io.kha.internal.simulation.host;
+package io.kha.internal.simulation.kubernetes;
 
 import io.kha.Secret;
 import io.kha.internal.pki.ServiceAccountKeys;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.util.LineEndings;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;

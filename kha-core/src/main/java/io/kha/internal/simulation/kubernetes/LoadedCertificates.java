@@ -1,5 +1,10 @@
-package io.kha.internal.simulation.host;
+package io.kha.internal.simulation.kubernetes;
 
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.Processes;
+import io.kha.internal.simulation.host.Restarts;
+import io.kha.internal.simulation.host.StaticPods;
+import io.kha.internal.simulation.host.Trust;
 import io.kha.testing.SimulatedHost;
 import java.util.List;
 import java.util.stream.Collectors;
