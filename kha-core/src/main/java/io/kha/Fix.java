@@ -63,7 +63,7 @@ public final class Fix implements JsonDocument {
         /** The kind of an edit of the definition, such as {@code set} with the arguments {@code path} and {@code value}. */
         public static final String EDIT = "edit";
 
-        /** The kind of a shell command to run as root on each of the hosts. It is in the argument {@code command}. */
+        /** The kind of a shell command to run as root on each of the hosts or, without hosts, wherever kubectl reaches the cluster. It is in the argument {@code command}. */
         public static final String COMMAND = "command";
 
         /** The kind of work for a person. */

@@ -1,6 +1,8 @@
 package io.kha.step;
 
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.transport.Read;
 import java.util.List;
 
@@ -38,13 +40,11 @@ public interface Step {
      * @param unknown the answer that is missing
      */
     default Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return Decision.refused(
+        return Reported.refused(
+                fleet,
                 id(),
                 "the step cannot be planned: " + unknown.getMessage(),
-                unknown.why() == UnknownRead.Why.UNSETTLED
-                        ? "apply the definition's other changes first, then plan again"
-                        : (fleet.cluster().outForRepair().contains(unknown.host()) ? Remedy.END_REPAIR : Remedy.REACH)
-                                        .in(fleet, "the host")
-                                + ", then plan again");
+                unknown.why() == UnknownRead.Why.UNSETTLED ? Help.of(Help.manual("apply the definition's other changes first"), ", then ", Remedy.RETRY) : Help.of((fleet.cluster().outForRepair().contains(unknown.host()) ? Remedy.END_REPAIR : Remedy.REACH)
+                                        .of("the host").on(unknown.host()), ", then ", Remedy.RETRY));
     }
 }

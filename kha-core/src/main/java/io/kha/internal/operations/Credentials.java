@@ -20,6 +20,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.kubeadm.JoinToken;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.ErrorCodes;
@@ -165,8 +166,8 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** Has the hosts make their requests, and writes those into the definition's folder that need a signature. */
     public List<Path> requests(String... absent) throws InterruptedException {
         if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {
-            throw ErrorCode.UNSUPPORTED.exception("kha signs the certificates of " + cluster.name()
-                    + " itself: to get signing requests for an external CA, set " + Remedy.SIGNED_IN.in(cluster));
+            throw Help.of("to get signing requests for an external CA, set ", Remedy.SIGNED_IN)
+                    .exception(ErrorCode.UNSUPPORTED, cluster.wording(), "kha signs the certificates of " + cluster.name() + " itself");
         }
         var names = HostNames.of(cluster, absent);
         engine.carryOut(

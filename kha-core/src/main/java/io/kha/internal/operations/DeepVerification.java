@@ -74,8 +74,8 @@ public final class DeepVerification {
                         CheckIds.causes(plain.checks()),
                         CheckIds.leaders(plain.checks()),
                         CheckIds.verdict(plain.checks()),
-                        Lists.concat(CheckIds.symptoms(plain.checks()), stopped)),
-                Lists.concat(plain.findings(), deep.findings.all()));
+                        Lists.concat(CheckIds.symptoms(plain.checks()), deep.findings.all(), stopped)),
+                Lists.concat(plain.findings(), deep.findings.all().stream().map(Symptom::finding).toList()));
     }
 
     private void run() throws InterruptedException {

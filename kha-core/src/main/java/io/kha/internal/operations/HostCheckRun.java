@@ -22,6 +22,7 @@ import io.kha.internal.recipe.diagnosis.SudoRecording;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
@@ -86,15 +87,8 @@ public final class HostCheckRun {
         for (var host : cluster.hosts()) {
             if (cluster.outForRepair().contains(host)) {
                 untried.add(host);
-                add(
-                        ErrorCode.HOST_LEFT_OUT,
-                        new Finding(
-                                Severity.WARNING,
-                                LinkFaults.PORTS,
-                                host.name(),
-                                "the host is out for repair, so it was not checked",
-                                "to check it before it comes back, remove it from " + Remedy.OUT_FOR_REPAIR.in(cluster)
-                                        + " and check before you apply"));
+                warn(ErrorCode.HOST_LEFT_OUT, host.name(), "the host is out for repair, so it was not checked",
+                        Help.of("to check it before it comes back, ", Remedy.END_REPAIR.of("it").on(host), " and check before you apply"));
                 continue;
             }
             try {
@@ -130,6 +124,12 @@ public final class HostCheckRun {
         var checks = List.of(ANSWERS, SudoRecording.ID, LinkFaults.PORTS, LinkFaults.MTU);
         var all = members.isEmpty() ? checks : Lists.with(checks, DiskTimes.ID);
         return new Report(new CheckIds(all, RootCauses.UNKNOWN, "", Optional.empty(), coded), findings);
+    }
+
+    private void warn(ErrorCode code, String host, String what, Help help) {
+        var it = new Symptom(new Finding(Severity.WARNING, LinkFaults.PORTS, host, what, "")).helped(help, cluster.wording());
+        findings.add(it.finding());
+        coded.add(it.coded(code));
     }
 
     private void add(ErrorCode code, Finding finding) {
@@ -179,13 +179,10 @@ public final class HostCheckRun {
         }
         findings.addAll(faults.findings());
         if (!closed.isEmpty()) {
-            findings.add(new Finding(
-                    Severity.WARNING,
-                    LinkFaults.PORTS,
-                    closed.size() == 1 ? closed.get(0).name() : "",
+            warn(ErrorCode.NETWORK_PROBLEM, closed.size() == 1 ? closed.get(0).name() : "",
                     "connectivity was tested only up to the firewall of " + LinkFaults.names(closed)
                             + ", which kha has yet to open",
-                    "apply the definition" + AGAIN));
+                    Remedy.APPLY.as("apply the definition").and(AGAIN));
         }
     }
 

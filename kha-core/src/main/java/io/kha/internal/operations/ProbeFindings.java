@@ -6,7 +6,9 @@ import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.internal.nodes.PodTraffic;
 import io.kha.internal.nodes.ServedPorts;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Symptom;
 import io.kha.transport.CommandAnswer;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,19 +30,23 @@ final class ProbeFindings {
             List.of(PODS, LOGS, EXEC, SIGNALS, NETWORK, MTU, SERVICE, DNS, UPSTREAM, CLEANUP);
 
     private final Cluster cluster;
-    private final List<Finding> all = new ArrayList<>();
+    private final List<Symptom> all = new ArrayList<>();
     private final List<String> withoutUpstream = new ArrayList<>();
 
     ProbeFindings(Cluster cluster) {
         this.cluster = cluster;
     }
 
-    void error(String check, String host, String what, String remedy) {
-        all.add(new Finding(Severity.ERROR, check, host, what, remedy));
+    void error(String check, String host, String what, Object... help) {
+        all.add(symptom(Severity.ERROR, check, host, what, Help.of(help)));
     }
 
-    void warning(String check, String host, String what, String remedy) {
-        all.add(new Finding(Severity.WARNING, check, host, what, remedy));
+    void warning(String check, String host, String what, Object... help) {
+        all.add(symptom(Severity.WARNING, check, host, what, Help.of(help)));
+    }
+
+    private Symptom symptom(Severity severity, String check, String host, String what, Help help) {
+        return new Symptom(new Finding(severity, check, host, what, "")).helped(help, cluster.wording());
     }
 
     /**
@@ -71,7 +77,7 @@ final class ProbeFindings {
                         SIGNALS,
                         node,
                         "a process in a pod cannot signal its own child: " + result,
-                        "look for a denial by AppArmor or SELinux in `journalctl -k` on the host, and apply a plan"));
+                        Help.of("look for a denial by AppArmor or SELinux in `journalctl -k` on the host, and ", Remedy.APPLY.as("apply a plan"))));
         network(pod, peer, probe.out());
         services(node, probe.out());
     }
@@ -102,7 +108,7 @@ final class ProbeFindings {
                     node,
                     "a new pod has an MTU of " + mtu + ", but its node only " + pod.mtu()
                             + ", so large answers from outside the cluster can be lost",
-                    "apply a plan, or lower the MTU in the settings of the pod network");
+                    Remedy.APPLY.as("apply a plan").orAfter(", ", "or lower the MTU in the settings of the pod network"));
         }
     }
 
@@ -149,18 +155,17 @@ final class ProbeFindings {
                 && cluster.masters().stream().map(Host::address).toList().containsAll(upstream);
     }
 
-    List<Finding> all() {
+    List<Symptom> all() {
         var found = new ArrayList<>(all.stream().distinct().toList()); // a single node has two pods
         if (!withoutUpstream.isEmpty()) {
-            found.add(new Finding(
+            found.add(symptom(
                     hasNoNameServer() ? Severity.WARNING : Severity.ERROR,
                     UPSTREAM,
                     "",
                     "pods cannot look up names outside the cluster: its DNS gets no answer from the upstream name servers (asked on "
                             + withoutUpstream.get(0)
                             + (withoutUpstream.size() > 1 ? " and " + (withoutUpstream.size() - 1) + " more)" : ")"),
-                    "let pods reach the servers in the nodes' resolv.conf, or name others in "
-                            + Remedy.DNS_UPSTREAM.in(cluster)));
+                    Help.of("let pods reach the servers in the nodes' resolv.conf").orAfter(", ", "or name others in ", Remedy.DNS_UPSTREAM)));
         }
         return found;
     }

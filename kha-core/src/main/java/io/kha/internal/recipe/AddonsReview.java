@@ -12,9 +12,11 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.workloads.RepairExcuse;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -47,8 +49,7 @@ final class AddonsReview {
                         step,
                         "the add-on " + addon.name()
                                 + " was changed by hand, and kha leaves it unchanged while hosts join",
-                        "to keep the change, put it into the add-on; to undo it, apply " + Remedy.NEW_PLAN.in(fleet)
-                                + " afterwards, and confirm that loss");
+                        Help.of("to keep the change, put it into the add-on").or("to undo it, apply ", Remedy.NEW_PLAN, " afterwards, and confirm that loss"));
             }
         }
         return List.of();
@@ -74,15 +75,15 @@ final class AddonsReview {
         var excuse = new RepairExcuse(names, RepairWaits.answers(fleet));
         var warnings = new ArrayList<Problem>();
         Known.orElse(() -> Releases.hookPods(plan.steps(), fleet), Map.<String, List<JsonNode>>of())
-                .forEach((release, pods) -> warnings.add(Problem.warning(
+                .forEach((release, pods) -> warnings.add(Reported.warning(
+                        fleet,
                         "add-on " + release,
                         Repairs.absence(out, cluster)
                                 + ", and the apply fails if a Helm hook needs that node or its pods. The Helm release has the hooks "
                                 + Lists.few(pods.stream()
                                         .map(pod -> hook(pod, excuse))
                                         .toList()),
-                        "if a hook needs the node, leave the add-on unchanged until the host is back, then "
-                                + Remedy.END_REPAIR.in(cluster, Lists.few(names)))));
+                        Help.of("if a hook needs the node, leave the add-on unchanged until the host is back, then ", Remedy.END_REPAIR.of(Lists.few(names)).on(names)))));
         return warnings;
     }
 

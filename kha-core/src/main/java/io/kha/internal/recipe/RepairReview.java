@@ -8,8 +8,10 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -44,11 +46,12 @@ record RepairReview(Draft plan, Fleet fleet) {
             return Optional.empty();
         }
         if (2 * fleet.answering(members).size() <= members.size()) {
-            return Optional.of(Problem.error(
+            var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet).stream().filter(it -> !out.contains(it)).toList();
+            return Optional.of(Reported.error(
+                    fleet,
                     WHERE,
                     "etcd has too few reachable members for a quorum while these hosts are out for repair: " + out,
-                    "bring back the members that do not answer, or remove a working host from "
-                            + Remedy.OUT_FOR_REPAIR.in(fleet)));
+                    Remedy.REACH.on(silent).as("bring back the members that do not answer").orAfter(", ", "or remove a working host from ", Remedy.OUT_FOR_REPAIR.mention(), Remedy.END_REPAIR.on(out).as(""))));
         }
         var down = fleet.answering(members).stream()
                 .filter(host -> !Known.orElse(() -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)), true))
@@ -76,18 +79,19 @@ record RepairReview(Draft plan, Fleet fleet) {
         }
         var drained = Repairs.toDrain(fleet);
         if (!drained.isEmpty() && !StepId.REPAIR_DRAINED.isAmong(plan.steps())) {
-            return List.of(Problem.error(
+            return List.of(Reported.error(
+                    fleet,
                     WHERE,
                     "this plan cannot drain " + drained,
-                    "remove the host from " + Remedy.OUT_FOR_REPAIR.in(fleet)
-                            + " for this plan, and list it there again for an ordinary apply afterwards"));
+                    Help.of(Remedy.END_REPAIR.on(drained).as("remove the host from "), Remedy.OUT_FOR_REPAIR.mention(), " for this plan, and list it there again for an ordinary apply afterwards")));
         }
         var problems = new ArrayList<Problem>();
         if (drained.size() > 1) {
-            problems.add(Problem.error(
+            problems.add(Reported.error(
+                    fleet,
                     WHERE,
                     "these nodes would lose their pods at the same time: " + drained,
-                    "add one host to " + Remedy.OUT_FOR_REPAIR.in(fleet) + " in each apply"));
+                    Help.of(Remedy.END_REPAIR.on(drained.subList(1, drained.size())).as("add one host to "), Remedy.OUT_FOR_REPAIR.mention(), " in each apply")));
         } else if (!drained.isEmpty() && StepId.REPAIR_ENDED.isAmong(plan.steps())) {
             problems.add(Problem.error(
                     WHERE,

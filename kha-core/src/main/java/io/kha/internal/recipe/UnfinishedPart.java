@@ -97,11 +97,11 @@ final class UnfinishedPart implements StatusPart {
         var stale = StaleMasters.names(fleet);
         if (!stale.isEmpty()) {
             status.unfinished(
-                    "removal", stale, StaleMasters.WHAT, StaleMasters.remedy(String.join(", ", stale), fleet));
+                    "removal", stale, StaleMasters.WHAT, StaleMasters.remedy(stale).text(cluster.wording()));
             return; // its markers and its version are out of date too
         }
         RotationNote.of(fleet)
-                .ifPresent(note -> status.unfinished("rotation", List.of(), note.state(fleet), note.remedy(cluster)));
+                .ifPresent(note -> status.unfinished("rotation", List.of(), note.state(fleet), note.remedy(cluster).text(cluster.wording())));
         var versions = VersionsCheck.running(fleet);
         for (var work : ALL) {
             var hosts = fleet.answering(cluster.hosts()).stream()

@@ -40,11 +40,13 @@ final class Actions {
             case OUT_FOR_REPAIR -> edit("add-hosts", "outForRepair");
             case END_REPAIR -> on(edit("remove-hosts", "outForRepair"), first);
             case FORGET -> on(edit("remove-hosts", ""), first);
+            case HOST -> Action.of(Action.EDIT, "rename-host", List.of(), Map.of("name", text));
             case ADD_MASTER -> edit("add", "masters");
             case ACCEPT_PDBS -> edit("add", "maintenance.acceptPdbs", json(names(first)));
             case IGNORE_PREFLIGHT -> edit("add", "kubeadm.ignorePreflight", json(names(first)));
             case MERGE_SETTINGS -> text.contains(SecretRule.MASK) ? edit("merge", "") : edit("merge", "", text);
             case SET_VERSION -> set("kubernetes", text);
+            case DOWNLOAD_VERSION -> set("downloads.versions." + text, arguments.get(1).toString());
             case SET_NODE_PROXY -> set("endpoint", "nodeProxy");
             case NGINX_PACKAGED -> set("endpoint.nginx.mode", "packaged");
             case APISERVER_PROXY -> set("kubeadm.apiserverProxy", true);

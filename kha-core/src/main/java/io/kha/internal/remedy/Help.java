@@ -1,8 +1,10 @@
 package io.kha.internal.remedy;
 
+import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Fix;
+import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Wording;
 import io.kha.internal.util.Diagnostics;
@@ -46,6 +48,19 @@ public final class Help {
     /** A shell command for a host, shown in backticks. */
     public static Help command(Object hosts, String command) {
         return of("`" + command + "`", Actions.command(command)).on(hosts);
+    }
+
+    /** For a setting that a node gets only when it joins. */
+    public static Help rejoin(Cluster cluster, Host host) {
+        var reset = cluster.masters().contains(host) || cluster.etcdMembers().contains(host)
+                ? of(Remedy.LEAVING.on(host), Remedy.APPLY, manual(""))
+                : Remedy.RESET_HOSTS.on(host);
+        return of(
+                reset.and(Remedy.APPLY).as("reset the host and let it join again (reset a worker with "),
+                Remedy.RESET_HOSTS.mention(),
+                ", and a master by applying with it in ",
+                Remedy.LEAVING.mention(),
+                ")");
     }
 
     /** Work for a person that has to be done before or after other actions. */

@@ -25,7 +25,7 @@ class ProbeFindingsTest {
                     new CommandAnswer(0, output, ""));
         }
         return findings.all().stream()
-                .map(finding -> finding.severity() + " " + finding.check())
+                .map(it -> it.finding().severity() + " " + it.finding().check())
                 .toList();
     }
 

@@ -7,10 +7,12 @@ import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Settled;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -158,12 +160,13 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
                             + " takeOver");
         }
         if (!foreign.is("deployed") && !foreign.is("failed")) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     "addons",
                     release + " has the status " + foreign.status() + ", left by a Helm command that kha did not start",
-                    "wait until that Helm command has finished; if it was killed, run `kubectl -n "
+                    Help.of("wait until that Helm command has finished").or("if it was killed, run ", Help.command(List.of(), "kubectl -n "
                             + chart.namespace() + " delete secret sh.helm.release.v1." + chart.name() + ".v"
-                            + foreign.number() + "`");
+                            + foreign.number())));
         }
         var changes = String.join("; ", ChartState.changes(foreign, chart, fleet));
         return change("the release is taken over: " + changes, List.of(foreign), seen, fleet);

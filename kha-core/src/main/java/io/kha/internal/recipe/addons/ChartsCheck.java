@@ -10,6 +10,8 @@ import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Symptom;
@@ -46,9 +48,9 @@ public final class ChartsCheck extends NamedCheck {
             var last = Revision.last(Revision.of(chart, fleet)).filter(revision -> revision.is("deployed"));
             boolean whole =
                     last.isPresent() && ChartReady.missing(last.get(), fleet).isEmpty();
-            var remedy = "plan and apply the definition";
+            var remedy = Remedy.APPLY.as("plan and apply the definition");
             Function<String, Finding> differing =
-                    what -> whole ? warning("", about + what, remedy) : error("", about + what, remedy);
+                    what -> whole ? warning(fleet, "", about + what, remedy) : error(fleet, "", about + what, remedy);
             int before = findings.size();
             if (!UnreadSecrets.in(chart)) {
                 ChartState.difference(chart, fleet, false).map(differing).ifPresent(findings::add);
@@ -56,9 +58,10 @@ public final class ChartsCheck extends NamedCheck {
                 Known.asked(() -> ChartObjects.lines(chart, fleet))
                         .orElse(List.of())
                         .forEach(what -> findings.add(warning(
+                                fleet,
                                 "",
                                 about + Shown.plain(what),
-                                remedy + ", or put the change into the chart's values")));
+                                remedy.orAfter(", ", "or put the change into the chart's values"))));
                 differences.addAll(findings.subList(before, findings.size()));
                 untold(chart, fleet)
                         .forEach(what -> findings.add(warning("", about + what, ObjectChanges.UNTOLD_REMEDY)));
@@ -66,7 +69,7 @@ public final class ChartsCheck extends NamedCheck {
                 findings.add(
                         warning("", about + "it is not compared with the definition", "provide its secret values"));
             } else {
-                findings.add(error("", about + "it is not deployed, or lacks objects", remedy));
+                findings.add(error(fleet, "", about + "it is not deployed, or lacks objects", remedy));
                 differences.add(findings.get(before));
             }
             if (!RolloutStatus.canBeAwaited(fleet)) {

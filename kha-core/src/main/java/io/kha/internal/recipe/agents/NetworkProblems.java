@@ -15,8 +15,10 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.KnownNetworks;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
@@ -56,8 +58,8 @@ public final class NetworkProblems {
         return steps.contains((addon instanceof Chart ? StepId.CHART : StepId.MANIFESTS).ofAddon(addon.name()));
     }
 
-    private static Stream<Problem> warning(boolean holds, String what, String remedy) {
-        return holds ? Stream.of(Problem.warning("network", what, remedy)) : Stream.empty();
+    private Stream<Problem> warning(boolean holds, String what, Object... help) {
+        return holds ? Stream.of(Reported.warning(fleet, "network", what, Help.of(help))) : Stream.empty();
     }
 
     /** Only for a first installation: the definition of a cluster that has such a pool must still serve to back it up and reset it. */
@@ -73,12 +75,12 @@ public final class NetworkProblems {
                 .flatMap(pool -> cluster.hosts().stream()
                         .filter(host -> isInFirstShares(host, pool))
                         .limit(1)
-                        .map(host -> Problem.error(
+                        .map(host -> Reported.error(
+                                fleet,
                                 "network",
                                 "Cilium would assign pod addresses from " + pool + ", which would make " + host.name()
                                         + " unreachable",
-                                "write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList; or select Cilium by name, so that kha sets this value: "
-                                        + Remedy.NETWORK_CILIUM.in(cluster))));
+                                Help.of("write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList").or("or select Cilium by name, so that kha sets this value: ", Remedy.NETWORK_CILIUM.mention(), Help.set("network.cilium")))));
     }
 
     /** Cilium gives the nodes their shares from the start of its pool. */
@@ -105,7 +107,7 @@ public final class NetworkProblems {
                         && (steps.contains(StepId.NETWORK_MANIFEST.id())
                                 || addons.stream().anyMatch(this::isApplied)),
                 "while a host is absent, the CNI plugin's pods are neither restarted for a changed ConfigMap nor waited for",
-                "apply again when the host is back");
+                Remedy.APPLY.as("apply again when the host is back"));
     }
 
     private Stream<Problem> secondNetwork() {

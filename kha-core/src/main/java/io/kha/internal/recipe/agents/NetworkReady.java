@@ -14,6 +14,8 @@ import io.kha.internal.recipe.addons.Releases;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -174,10 +176,10 @@ public final class NetworkReady extends NamedStep {
                             || Releases.nodesTakePods(fleet)) // or other checks tell why
                     .flatMap(wait -> NetworkWorkloads.lacking(wait, workloads(wait, fleet)).stream())
                     .map(line -> error(
+                            fleet,
                             "",
                             "the pod network is not ready: " + line,
-                            stalled + "apply the definition; if that does not help, run `kubectl -n "
-                                    + line.replaceFirst("(?s)/.*", "") + " get pods,events`"))
+                            Help.of(stalled, Remedy.APPLY.as("apply the definition")).or("if that does not help, run `kubectl -n ", line.replaceFirst("(?s)/.*", ""), " get pods,events`")))
                     .toList();
         }
     }

@@ -1,6 +1,9 @@
 package io.kha.internal.recipe.base;
 
+import io.kha.internal.remedy.Help;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 
 /** The refusal to turn a systemd unit into a container. Both would use the same ports. */
 public final class ModeChange {
@@ -14,10 +17,11 @@ public final class ModeChange {
      * @param wanted how the definition wants it
      * @param remedy the setting that matches the present state
      */
-    public static Decision refused(String host, String what, String is, String wanted, String remedy) {
-        return Decision.refused(
+    public static Decision refused(Fleet fleet, String host, String what, String is, String wanted, Help remedy) {
+        return Reported.refused(
+                fleet,
                 host,
                 what + " runs as " + is + ", but the definition asks for " + wanted,
-                "set " + remedy + ", because kha does not change this on a running cluster");
+                Help.of("set ", remedy, ", because kha does not change this on a running cluster"));
     }
 }

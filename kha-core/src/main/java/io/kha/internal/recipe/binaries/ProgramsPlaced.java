@@ -11,9 +11,11 @@ import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -118,11 +120,11 @@ public final class ProgramsPlaced extends NamedStep {
                 .filter(path -> !seen.file(path).exists())
                 .toList();
         if (!missing.isEmpty()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "the host lacks " + String.join(", ", missing),
-                    "install these binaries, list their packages under `binaries` in the definition, or let kha send them: "
-                            + Remedy.PROGRAMS_FOLDER.in(fleet));
+                    Help.of("install these binaries, list their packages under `binaries` in the definition").orAfter(", ", "or let kha send them: ", Remedy.PROGRAMS_FOLDER));
         }
         var ops = new ArrayList<Op>();
         var files = Machine.files(seen, fleet.inventory());

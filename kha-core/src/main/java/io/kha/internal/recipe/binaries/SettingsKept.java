@@ -6,6 +6,7 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.EtcdArguments;
@@ -15,6 +16,7 @@ import io.kha.internal.render.SettingLines;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
@@ -135,14 +137,13 @@ public final class SettingsKept extends NamedStep {
                         .matcher(seen.text(UnitFiles.flagFile(UnitProgram.KUBELET, fleet.cluster())))
                         .results()
                         .findFirst()
-                        .flatMap(name -> Roles.renamed(seen.host(), name.group(1), fleet.cluster()))
+                        .flatMap(name -> Roles.renamed(seen.host(), name.group(1), fleet))
                         .or(() -> otherFolders(seen, fleet.cluster()))
                         .orElseGet(Decision::satisfied)
-                : Decision.refused(
+                : Reported.refused(
+                        fleet,
                         seen.host().name(),
                         "the definition changes immutable settings of the node: " + String.join(", ", changed),
-                        "keep these settings; or reset first, with " + Remedy.RESET_HOSTS.in(fleet)
-                                + " to change a host's role, or with " + Remedy.RESET_CLUSTER.in(fleet)
-                                + " to change any other immutable setting");
+                        Help.of("keep these settings").or("or reset first, with ", Remedy.RESET_HOSTS.on(seen.host()), " to change a host's role").orAfter(", ", "or with ", Remedy.RESET_CLUSTER, " to change any other immutable setting"));
     }
 }

@@ -2,6 +2,8 @@ package io.kha.internal.recipe.binaries;
 
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
@@ -42,15 +44,15 @@ public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
                             && (unit.isActive() || unit.active().equals("activating"));
                     findings.add(new Symptom(
                                     error(
+                                            fleet,
                                             host.name(),
                                             program + " is " + state,
-                                            "read `journalctl -u " + program
-                                                    + "` on the host; or apply a plan, which starts a stopped unit"),
+                                            Help.of("read `journalctl -u ", program, "` on the host").or("or ", Remedy.APPLY.as("apply a plan"), ", which starts a stopped unit")),
                                     follows ? Sign.NEEDS_QUORUM : Sign.NONE)
                             .root(program == UnitProgram.KUBELET ? Rank.KUBELET : Rank.COMPONENT));
                 } else if (!unit.enabled().equals("enabled")) {
                     findings.add(new Symptom(
-                            warning(host.name(), program + " would not start at boot", "apply a plan"), Sign.NONE));
+                            warning(fleet, host.name(), program + " would not start at boot", Remedy.APPLY.as("apply a plan")), Sign.NONE));
                 }
             }
         }

@@ -8,10 +8,12 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -153,11 +155,12 @@ public final class KeepalivedRuns extends NamedStep {
         for (var master : fleet.answering(fleet.cluster().masters())) {
             var retired = Keepalived.retired(present(fleet.seen(master)), fleet.cluster());
             if (!retired.isEmpty()) {
-                return Optional.of(Decision.refused(
+                return Optional.of(Reported.refused(
+                        fleet,
                         seen.host().name(),
                         "keepalived on " + master + " still lists " + String.join(", ", retired)
                                 + ", which is no longer a master; the VIP could end up on two hosts",
-                        "name " + String.join(", ", retired) + " in " + Remedy.LEAVING.in(fleet) + ", and plan again"));
+                        Help.of("name ", String.join(", ", retired), " in ", Remedy.LEAVING.on(retired), ", and ", Remedy.RETRY)));
             }
         }
         return Optional.empty();
@@ -196,10 +199,11 @@ public final class KeepalivedRuns extends NamedStep {
             return Decision.satisfied(); // host/address refuses a host without its address
         }
         if (device.isEmpty()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "the host does not report which network interface has its address, and the VIP needs that interface",
-                    "install iproute2 on the host, or set the interface: " + Remedy.VIP_INTERFACE.in(fleet));
+                    Help.of("install iproute2 on the host").orAfter(", ", "or set the interface: ", Remedy.VIP_INTERFACE));
         }
         var retiredPeers = retiredPeers(seen, fleet);
         if (retiredPeers.isPresent()) {

@@ -112,11 +112,12 @@ public final class NginxRuns extends NamedStep {
     private static Optional<Decision> modeChange(Seen seen, Balancer balancer, Fleet fleet) {
         return balancer.inContainer() && unit(seen)
                 ? Optional.of(ModeChange.refused(
+                        fleet,
                         seen.host().name(),
                         "the load balancer",
                         "the package's nginx",
                         "a container",
-                        Remedy.NGINX_PACKAGED.in(fleet)))
+                        Remedy.NGINX_PACKAGED.of()))
                 : Optional.empty();
     }
 

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
@@ -45,16 +46,18 @@ public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
             var known = NginxConfig.masters(seen.text(NginxConfig.ALL));
             if (!NginxRuns.runs(seen, Balancer.of(cluster).orElseThrow())) {
                 findings.add(error(
+                        fleet,
                         node.name(),
                         "the node's proxy for the API does not run",
-                        "apply a plan, or read the log of kha-nginx on the host"));
+                        Remedy.APPLY.as("apply a plan").orAfter(", ", "or read the log of kha-nginx on the host")));
             } else if (!known.equals(masters)) {
                 outdated.add(node.name());
                 findings.add(error(
+                        fleet,
                         node.name(),
                         "the node's local proxy for the Kubernetes API is configured with the masters " + known
                                 + ", but the definition has " + masters,
-                        "apply a plan"));
+                        Remedy.APPLY.as("apply a plan")));
             }
         }
         return Symptom.differences(findings, it -> outdated.contains(it.host()));

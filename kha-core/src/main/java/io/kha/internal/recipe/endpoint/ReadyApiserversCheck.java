@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
@@ -26,10 +28,11 @@ public final class ReadyApiserversCheck extends NamedCheck implements NeedsContr
                 .filter(host ->
                         !fleet.seen(host).get(ReadyApiserversListed.UNIT).isActive())
                 .map(host -> warning(
+                        fleet,
                         host.name(),
                         ReadyApiserversListed.UNIT.name() + " does not run, so requests through this"
                                 + " load balancer become slow or fail when a master is down",
-                        "apply a plan, or run `systemctl start " + ReadyApiserversListed.UNIT.name() + "` on the host"))
+                        Remedy.APPLY.as("apply a plan").orAfter(", ", "or run ", Help.command(host, "systemctl start " + ReadyApiserversListed.UNIT.name()), " on the host")))
                 .toList();
     }
 

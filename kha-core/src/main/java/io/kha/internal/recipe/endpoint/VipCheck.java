@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -67,15 +68,17 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
             }
             if (!KeepalivedRuns.runs(seen)) {
                 findings.add(error(
+                        fleet,
                         host.name(),
                         "keepalived does not run",
-                        "apply a plan, or read the log on the host: `journalctl -u kha-keepalived`"));
+                        Remedy.APPLY.as("apply a plan").orAfter(", ", "or read the log on the host: `journalctl -u kha-keepalived`")));
             }
             if (!NginxRuns.runs(seen, Balancer.of(fleet.cluster()).orElseThrow())) {
                 findings.add(error(
+                        fleet,
                         host.name(),
                         "the load balancer does not run",
-                        "apply a plan, or read nginx's log on the host"));
+                        Remedy.APPLY.as("apply a plan").orAfter(", ", "or read nginx's log on the host")));
             }
         }
         var silent = new ArrayList<>(fleet.cluster().masters());
@@ -87,10 +90,12 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
                     "the VIP " + address + " is on none of the masters that kha could check",
                     "check these masters, because one of them may have the VIP: " + silent));
         } else if (holders.isEmpty() && VipTaken.isAnswered(fleet)) {
-            var first = fleet.cluster().leaving().isEmpty()
-                    ? ""
-                    : "apply a plan, which takes the VIP from leaving hosts; otherwise, ";
-            findings.add(error("", VipTaken.byStranger(fleet.cluster()), first + VipTaken.REMEDY));
+            var help = Remedy.APPLY
+                    .as("apply a plan, which takes the VIP from leaving hosts")
+                    .or("otherwise, ")
+                    .when(!fleet.cluster().leaving().isEmpty())
+                    .and(VipTaken.REMEDY);
+            findings.add(error(fleet, "", VipTaken.byStranger(fleet.cluster()), help));
         } else if (holders.size() != 1) {
             findings.add(
                     error(

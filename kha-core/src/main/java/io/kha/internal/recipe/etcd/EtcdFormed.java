@@ -37,7 +37,7 @@ public final class EtcdFormed extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var member = EtcdMember.of(seen.host(), fleet);
-        var refusal = member.modeChange(seen)
+        var refusal = member.modeChange(seen, fleet)
                 .or(() -> member.imageRefusal(seen))
                 .or(() -> EtcdImage.arm64Refusal(seen, fleet.cluster()));
         if (refusal.isPresent()) {

@@ -112,14 +112,15 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     }
 
     /** Refuses when etcd runs as a unit but should be a container. Both would use the same ports and data. */
-    public Optional<Decision> modeChange(Seen seen) {
+    public Optional<Decision> modeChange(Seen seen, Fleet fleet) {
         return container() && seen.unit(EtcdUnit.NAME).isActive()
                 ? Optional.of(ModeChange.refused(
+                        fleet,
                         host.name(),
                         "etcd",
                         "the unit " + EtcdUnit.NAME,
                         "a container",
-                        Remedy.SET_ETCD_MODE.in(cluster, "unit")))
+                        Remedy.SET_ETCD_MODE.of("unit")))
                 : Optional.empty();
     }
 

@@ -12,10 +12,12 @@ import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcd.EtcdServersCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
@@ -85,12 +87,12 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                             paths.stream().allMatch(path -> master.file(path).isFile()))
                     .findFirst();
             if (keeper.isEmpty()) {
-                return Decision.refused(
+                return Reported.refused(
+                        fleet,
                         "etcd.existing",
                         "the definition has no credentials for etcd, and no master that answers has "
                                 + String.join(", ", paths),
-                        "provide the credentials: " + Remedy.ETCD_CREDENTIALS.in(fleet)
-                                + "; or put the files on one master");
+                        Help.of("provide the credentials: ", Remedy.ETCD_CREDENTIALS).or("or put the files on one master"));
             }
             // A certificate comes together with its key.
             int first = seen.file(paths.get(0)).exists() ? 1 : 0;

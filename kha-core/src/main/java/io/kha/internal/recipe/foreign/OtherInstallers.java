@@ -8,7 +8,9 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -27,11 +29,12 @@ public final class OtherInstallers {
         var moved = hosts(
                 fleet, steps, Trait.INSTALLS_PROGRAMS, host -> !new NodeFiles(fleet.seen(host)).takesKhasPrograms());
         if (!moved.isEmpty()) {
-            problems.add(Problem.error(
+            problems.add(Reported.error(
+                    fleet,
                     "programs",
                     "kha would install the Kubernetes binaries in /usr/bin, but another installer's unit starts the kubelet on "
                             + moved,
-                    "keep " + Remedy.PROGRAMS_PRESENT.in(fleet) + "; or first " + NodeFiles.HAND_OVER));
+                    Help.of("keep ", Remedy.PROGRAMS_PRESENT).or("or first ", NodeFiles.HAND_OVER)));
         }
         var deaf = hosts(fleet, steps, Trait.SETS_KUBELET, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
         if (!deaf.isEmpty()) {
@@ -60,10 +63,11 @@ public final class OtherInstallers {
                                 .get(EndpointReached.connecting(cluster))
                                 .ok());
         if (!without.isEmpty()) {
-            problems.add(Problem.error(
+            problems.add(Reported.error(
+                    fleet,
                     "endpoint",
                     endpoint + ", and these hosts cannot join without one: " + without,
-                    "first apply the definition with " + Remedy.SET_NODE_PROXY.in(fleet) + " and without these hosts"));
+                    Help.of("first apply the definition with ", Remedy.SET_NODE_PROXY, Remedy.FORGET.on(without).and(Remedy.APPLY).as(" and without these hosts"))));
         }
         if (Trait.DELETES_NODES.isAmong(steps)) {
             problems.add(Problem.warning(

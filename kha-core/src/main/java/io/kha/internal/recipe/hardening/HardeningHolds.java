@@ -7,6 +7,8 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Benchmark;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
@@ -18,10 +20,11 @@ import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Names the flags, fields, modes and owners of a hardened cluster that fail the benchmark. */
 public final class HardeningHolds extends NamedCheck {
-    private static final String APPLY = "apply a plan";
+    private static final Help APPLY = Remedy.APPLY.as("apply a plan");
     private static final Read.Command FOREIGN_KEYS = Drift.notOwnedBy("root", PkiFiles.FOLDER);
 
     public HardeningHolds() {
@@ -42,25 +45,28 @@ public final class HardeningHolds extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         var cluster = fleet.cluster();
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<Symptom>();
+        // The definition itself may go against the benchmark, so not every finding is a difference.
+        Consumer<Finding> fault = it -> findings.add(new Symptom(it));
+        Consumer<Finding> difference = it -> findings.add(new Symptom(it, Symptom.Sign.DIFFERS));
         for (var host : fleet.answering(hosts(cluster))) {
             var seen = fleet.seen(host);
             if (Where.isNode(cluster, host) && !Roles.isNode(seen)) {
                 continue; // other checks tell of a node that is missing
             }
-            Drift.on(seen, cluster).forEach(drift -> findings.add(warning(host.name(), drift.what(), APPLY)));
-            ProgramFiles.of(host, cluster).forEach(program -> findings.addAll(settings(program, seen)));
-            files(seen, cluster).forEach(what -> findings.add(warning(host.name(), what, APPLY)));
+            Drift.on(seen, cluster).forEach(drift -> difference.accept(warning(fleet, host.name(), drift.what(), APPLY)));
+            ProgramFiles.of(host, cluster).forEach(program -> settings(program, seen, fleet).forEach(fault));
+            files(seen, cluster).forEach(what -> difference.accept(warning(fleet, host.name(), what, APPLY)));
             seen.get(FOREIGN_KEYS)
                     .out()
                     .lines()
-                    .forEach(path -> findings.add(warning(
+                    .forEach(path -> fault.accept(warning(
+                            fleet,
                             host.name(),
                             path + " does not belong to " + NeededOps.ROOT + " (CIS 1.1.19)",
-                            "run `chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER + "` on the host")));
+                            Help.of("run ", Help.command(host, "chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER), " on the host"))));
         }
-        // The definition itself may go against the benchmark.
-        return Symptom.differences(findings, it -> it.remedy().equals(APPLY));
+        return Symptom.findings(findings);
     }
 
     private static List<String> files(Seen seen, Cluster cluster) {
@@ -83,7 +89,7 @@ public final class HardeningHolds extends NamedCheck {
         return wrong;
     }
 
-    private List<Finding> settings(ProgramFiles program, Seen seen) {
+    private List<Finding> settings(ProgramFiles program, Seen seen, Fleet fleet) {
         var flags = program.flags(seen);
         var fields = program.fields(seen);
         if (flags.isEmpty()) {
@@ -92,12 +98,10 @@ public final class HardeningHolds extends NamedCheck {
         return Benchmark.of(program.name()).stream()
                 .filter(rule -> rule.fails(flags, fields))
                 .map(rule -> warning(
+                        fleet,
                         seen.host().name(),
                         rule.words(flags),
-                        program.isDefinedAgainst(rule)
-                                ? "correct or remove the " + rule.name(flags) + " in the definition, and apply"
-                                : APPLY + "; if that changes nothing, undo the edit in "
-                                        + String.join(" or ", program.paths())))
+                        program.isDefinedAgainst(rule) ? Help.of(Help.manual("correct or remove the " + rule.name(flags)), " in the definition, and ", Remedy.APPLY.as("apply")) : APPLY.or("if that changes nothing, undo the edit in ", String.join(" or ", program.paths()))))
                 .toList();
     }
 }

@@ -10,10 +10,13 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.upgrade.KubeletUpgraded;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.shell.Words;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -85,12 +88,13 @@ public final class HostHardened extends NamedStep implements Reviewer {
                     .filter(folder -> isClosed(seen.file(folder)))
                     .findFirst();
             if (closed.isPresent()) {
-                return Decision.refused(
+                return Reported.refused(
+                        fleet,
                         host.name(),
                         "the user " + EtcdUser.NAME + " could not reach etcd's files in " + closed.get()
                                 + ", which has the mode "
                                 + seen.file(closed.get()).mode(),
-                        "run `chmod a+x " + closed.get() + "` on the host");
+                        Help.of("run ", Help.command(seen.host(), "chmod a+x " + Words.quote(closed.get())), " on the host"));
             }
             ops.addAll(account(seen));
         }

@@ -13,12 +13,14 @@ import io.kha.internal.recipe.binaries.SettingsKept;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.OlderDocuments;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.SecondTry;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -74,7 +76,7 @@ public record KubeadmRun(String verb, String mark) {
                 .filter(counts)
                 .toList();
         return KubeadmSettings.nodeName(seen.text(config()))
-                .flatMap(name -> Roles.renamed(seen.host(), name, cluster))
+                .flatMap(name -> Roles.renamed(seen.host(), name, fleet))
                 .or(() -> changed.isEmpty()
                         ? Optional.empty()
                         : Optional.of(settingsRefusal(seen, fleet, changed, config())));
@@ -103,16 +105,7 @@ public record KubeadmRun(String verb, String mark) {
                 seen.host().name(),
                 "the host is already a node, and its settings in " + said + " differ from the definition: "
                         + String.join(", ", changed),
-                "keep the cluster's settings. kha does not change them on existing nodes"
-                        + (changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*"))
-                                ? ""
-                                : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId"))
-                                        ? "; or reset the host and let it join again (reset a worker with "
-                                                + Remedy.RESET_HOSTS.in(cluster)
-                                                + ", and a master by applying with it in "
-                                                + Remedy.LEAVING.in(cluster) + ")"
-                                        : "; or change them by hand on all hosts, as in Kubernetes' documentation, and then in "
-                                                + said));
+                Help.of("keep the cluster's settings. kha does not change them on existing nodes", changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*")) ? Help.NONE : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId")) ? Help.alternative("; ", "or ", Help.rejoin(cluster, seen.host())) : Help.alternative("; ", "or change them by hand on all hosts, as in Kubernetes' documentation, and then in ", said)));
     }
 
     String id() {
@@ -135,7 +128,8 @@ public record KubeadmRun(String verb, String mark) {
         }
         var master = mark.equals(Notes.MASTER);
         var reset = Release.of(cluster).reset();
-        return Optional.of(Decision.refused(
+        return Optional.of(Reported.refused(
+                fleet,
                 seen.host().name(),
                 "the host is already a " + (master ? "worker" : "master") + ", but the definition makes it a "
                         + (master ? "master" : "worker"),
@@ -143,18 +137,9 @@ public record KubeadmRun(String verb, String mark) {
                                 || !PlannedFleet.advisory(fleet)
                                         .seen(seen.host())
                                         .file(Notes.ETCD_FORMED)
-                                        .exists()
-                        ? "keep the host's role; or first apply a definition that names the host in "
-                                + Remedy.LEAVING.in(fleet) + ", and then this one"
-                        : "keep the host's role; or drain the node, run `kubectl delete node " + seen.host()
-                                + "`, and on the host "
-                                + (master ? "" : "stop and disable keepalived and the load balancer, and ") + "run `"
-                                + reset
-                                + "`"
-                                + (reset.contains(" --")
+                                        .exists() ? Help.of("keep the host's role").or("or first apply a definition that names the host in ", Remedy.LEAVING.on(seen.host()), Remedy.APPLY.as(""), Help.manual(", and then this one")) : Help.of("keep the host's role").or("or ", Help.manual("drain the node"), ", run `kubectl delete node ", seen.host(), "`, and on the host ", master ? "" : "stop and disable keepalived and the load balancer, and ", "run ", Help.command(seen.host(), reset), reset.contains(" --")
                                         ? " (a reset without this option can delete the data of an etcd member)"
-                                        : "")
-                                + ", then plan again"));
+                                        : "", ", then ", Remedy.RETRY)));
     }
 
     /** Whether this run has made the host a node, and the host was not reset since. */

@@ -17,10 +17,12 @@ import io.kha.internal.recipe.node.PoolFieldsPlaced;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -94,11 +96,12 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
                     "take the host out of the definition");
         }
         if (!against.isEmpty()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     host.name(),
                     "the node was not set up by kha, and the definition does not agree with it: "
                             + String.join("; ", against),
-                    "apply the definition that " + Remedy.ADOPT.in(fleet) + " generates, and change it afterwards");
+                    Help.of("apply the definition that ", Remedy.ADOPT, Help.manual(" generates, and change it afterwards")));
         }
         var ops = new ArrayList<>(PoolFieldsPlaced.ops(seen, cluster));
         ops.addAll(new NodeFiles(seen).withPoolFlags(cluster));
@@ -136,10 +139,11 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
                     ? List.of()
                     : Losses.of(FoundCluster.of(fleet.seen(Fleet.API)), fleet.cluster(), files(hosts, fleet));
         } catch (UnknownRead u) {
-            return List.of(Problem.warning(
+            return List.of(Reported.warning(
+                    fleet,
                     fleet.cluster().name(),
                     "the nodes may have settings that the definition lacks: " + u.getMessage(),
-                    "read the warnings of " + Remedy.ADOPT.in(fleet)));
+                    Help.of("read the warnings of ", Remedy.ADOPT)));
         }
     }
 }

@@ -5,6 +5,7 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
@@ -40,30 +41,31 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
         int mtu = BridgeMtu.wanted(fleet).orElse(BridgeMtu.USUAL);
         for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
             var seen = fleet.seen(node);
-            mtu(seen, mtu, fleet.cluster().network().mtu().isPresent()).ifPresent(findings::add);
+            mtu(fleet, seen, mtu, fleet.cluster().network().mtu().isPresent()).ifPresent(findings::add);
             var lost = families.stream()
-                    .flatMap(wanted -> routes(seen, wanted, families.size() > 1).stream())
+                    .flatMap(wanted -> routes(fleet, seen, wanted, families.size() > 1).stream())
                     .toList();
             findings.addAll(lost);
             if (lost.isEmpty()
                     && families.stream().anyMatch(known -> known.shares().containsKey(node))
                     && !seen.unit(PodRoutes.UNIT).isActive()) {
                 findings.add(warning(
+                        fleet,
                         node.name(),
                         PodRoutes.UNIT + " does not run, so routes that the host loses do not come back",
-                        "apply a plan"));
+                        Remedy.APPLY.as("apply a plan")));
             }
         }
         return findings;
     }
 
-    private Optional<Finding> mtu(Seen node, int mtu, boolean defined) {
+    private Optional<Finding> mtu(Fleet fleet, Seen node, int mtu, boolean defined) {
         var name = node.host().name();
         var lost = (defined ? ", but the definition has " : ", but the network's MTU is ") + mtu
                 + ", so large packets may be lost";
         return BridgeMtu.configured(node)
                 .filter(has -> has > mtu)
-                .map(has -> warning(name, "pods get an MTU of " + has + lost, "apply a plan"))
+                .map(has -> warning(fleet, name, "pods get an MTU of " + has + lost, Remedy.APPLY.as("apply a plan")))
                 .or(() -> BridgeMtu.exceeded(node, mtu)
                         .map(has -> warning(
                                 name,
@@ -71,7 +73,7 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
                                 "recreate the node's pods: drain the node and reboot it, or restart their workloads")));
     }
 
-    private Optional<Finding> routes(Seen seen, NodeRoutes wanted, boolean both) {
+    private Optional<Finding> routes(Fleet fleet, Seen seen, NodeRoutes wanted, boolean both) {
         var family = wanted.family();
         var read = BridgeNetwork.routes(family);
         var answer = seen.get(read);
@@ -83,9 +85,9 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
         return Optional.of(wanted.missing(seen))
                 .filter(missing -> !missing.isEmpty())
                 .map(missing -> error(
+                        fleet,
                         seen.host().name(),
                         "the host has no " + route + " to the pods of " + missing,
-                        "apply a plan; if the routes are still missing, `journalctl -u " + PodRoutes.UNIT
-                                + "` on the host says why"));
+                        Remedy.APPLY.as("apply a plan").or("if the routes are still missing, `journalctl -u ", PodRoutes.UNIT, "` on the host says why")));
     }
 }

@@ -8,12 +8,14 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Leaving;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.PodSubnets;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
@@ -142,11 +144,11 @@ public final class BridgeNetwork extends NamedStep {
         for (var routes : table.families()) {
             var share = routes.shares().get(seen.host());
             if (share == null) {
-                return Decision.refused(
+                return Reported.refused(
+                        fleet,
                         seen.host().name(),
                         "the pod network " + routes.family().podSubnet() + " has no free subnet for this host",
-                        "define fewer nodes. Existing nodes keep their subnets even if you change "
-                                + Remedy.NODE_PREFIX.in(fleet));
+                        Help.of("define fewer nodes. Existing nodes keep their subnets even if you change ", Remedy.NODE_PREFIX.mention()));
             }
             own.add(share);
         }

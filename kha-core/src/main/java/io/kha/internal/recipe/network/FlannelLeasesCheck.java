@@ -6,6 +6,8 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NeedsControlPlane;
@@ -77,10 +79,11 @@ public final class FlannelLeasesCheck extends NamedCheck implements NeedsControl
             var leased = leases.getOrDefault(node.address(), "no subnet");
             if (!own.equals(leased)) {
                 findings.add(error(
+                        fleet,
                         node.name(),
                         "docker0 has " + own + ", but etcd has " + leased
                                 + " for the host, so other nodes do not reach its pods",
-                        "run `systemctl restart flanneld` on the host, then apply a plan"));
+                        Help.of("run ", Help.command(node, "systemctl restart flanneld"), " on the host, then ", Remedy.APPLY.as("apply a plan"))));
             }
         }
         return findings;

@@ -8,7 +8,9 @@ import io.kha.Problem;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
@@ -132,18 +134,16 @@ record NameServers(String file, List<IPAddress> servers) {
             });
         }
         boolean fails = awaited && stopping.size() == Where.nodes(cluster).size();
-        var remedy = "give the hosts a name server that pods can reach"
-                + (Release.of(cluster).hasCoreDns()
-                        ? ", or name one in " + Remedy.DNS_UPSTREAM.in(cluster)
-                                + "; at a site without a name server, name a master's address there"
-                        : "");
+        var remedy = Help.of("give the hosts a name server that pods can reach", Release.of(cluster).hasCoreDns() ? Help.alternative(", ", "or name one in ", Remedy.DNS_UPSTREAM, "; at a site without a name server, name a master's address there") : Help.NONE);
         return troubles.entrySet().stream()
                 .map(trouble -> fails
-                        ? Problem.error(
+                        ? Reported.error(
+                                fleet,
                                 NetworkFits.names(trouble.getValue()),
                                 trouble.getKey() + ", so CoreDNS would not start",
                                 remedy)
-                        : Problem.warning(
+                        : Reported.warning(
+                                fleet,
                                 NetworkFits.names(trouble.getValue()),
                                 trouble.getKey() + ", so pods of the cluster's DNS may fail there",
                                 remedy))

@@ -6,10 +6,12 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.TokenIssuer;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -52,10 +54,11 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                 .mtu()
                 .flatMap(mtu -> BridgeMtu.ofNode(seen, fleet)
                         .filter(own -> own < mtu)
-                        .<Decision>map(own -> Decision.refused(
+                        .<Decision>map(own -> Reported.refused(
+                                fleet,
                                 seen.host().name(),
                                 "pods are to get an MTU of " + mtu + ", but the host's interface has " + own,
-                                "set " + Remedy.MTU.in(fleet) + " to " + own + " or less, or remove it")))
+                                Help.of("set ", Remedy.MTU.mention(), Help.set("network.mtu", own), " to ", own, " or less").orAfter(", ", "or remove it", Help.remove("network.mtu")))))
                 .orElseGet(Decision::satisfied);
     }
 
@@ -122,12 +125,12 @@ public final class NetworkFits extends NamedStep implements Reviewer {
         }
         return TokenIssuer.of(cluster).stream()
                 .filter(issuer -> ApiserverProxy.wouldCarry(issuer, cluster))
-                .map(issuer -> Problem.warning(
+                .map(issuer -> Reported.warning(
+                        plan.fleet(),
                         "kubeadm",
                         "the hosts have a proxy, but apiservers connect to the OIDC issuer " + issuer.url()
                                 + " without it",
-                        "set " + Remedy.APISERVER_PROXY.in(cluster)
-                                + "; or, if masters reach the issuer directly, add its name to the proxy's noProxy"))
+                        Help.of("set ", Remedy.APISERVER_PROXY).or("or, if masters reach the issuer directly, add its name to the proxy's noProxy")))
                 .toList();
     }
 

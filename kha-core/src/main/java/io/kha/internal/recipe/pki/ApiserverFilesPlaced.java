@@ -4,10 +4,12 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -36,11 +38,11 @@ public final class ApiserverFilesPlaced extends NamedStep {
         var ops = new ArrayList<Op>(DefinedFiles.placed(seen, fleet, ControlPlaneFiles.all(cluster)));
         if (cluster.kubeadm().encryptionKeys().isEmpty()) {
             if (seen.get(EncryptionFile.READ).exists()) {
-                return Decision.refused(
+                return Reported.refused(
+                        fleet,
                         "kubeadm.encryptionKeys",
                         "the masters have encryption keys for Secrets, but the definition has none",
-                        Remedy.GIVE_KEYS.in(fleet) + ", which are in " + EncryptionConfig.PATH
-                                + ". kha does not turn encryption off");
+                        Help.of(Remedy.GIVE_KEYS, ", which are in ", EncryptionConfig.PATH, ". kha does not turn encryption off"));
             }
         } else if (!seen.get(EncryptionFile.READ).exists()) {
             var foreign = EncryptionFile.inUse(seen, cluster).filter(path -> !path.equals(EncryptionConfig.PATH));

@@ -6,9 +6,11 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -57,24 +59,25 @@ public final class AuthoritiesPlaced extends NamedStep {
             });
             if (present.size() > 1 && !differsByRotation(ca, fleet)) {
                 if (given.isPresent() && ca.present(fleet).size() == 1) {
-                    return Decision.refused(
+                    return Reported.refused(
+                            fleet,
                             "pki",
                             "the given CA is not the cluster's " + ca.certificate(),
-                            "if the definition is from before a rotation, set the cluster's current CA in it, or no CA; to switch to the given CA, use "
-                                    + Remedy.ROTATE.in(fleet) + "; for a restore, set the backup's CA or no CA");
+                            Help.of("if the definition is from before a rotation, set the cluster's current CA in it, or no CA", Help.set("pki")).or("to switch to the given CA, use ", Remedy.ROTATE).or("for a restore, set the backup's CA or no CA", Help.set("pki")));
                 }
-                return Decision.refused(
+                return Reported.refused(
+                        fleet,
                         seen.host().name(),
                         "different CAs exist as " + ca.certificate() + ", on " + present.values()
                                 + (given.isPresent() ? ", including the given CA" : ""),
-                        "if a master has missed a rotation, move it to " + Remedy.LEAVING.in(fleet)
-                                + "; otherwise find out which CA the cluster uses, and remove the other with its key. kha never overwrites a CA");
+                        Help.of("if a master has missed a rotation, move it to ", Remedy.LEAVING).or("otherwise find out which CA the cluster uses, and remove the other with its key. kha never overwrites a CA"));
             }
             if (given.isEmpty() && !present.isEmpty() && ca.masterWithKey(fleet).isEmpty()) {
-                return Decision.refused(
+                return Reported.refused(
+                        fleet,
                         seen.host().name(),
                         "no master that answers has " + ca.key(),
-                        "restore the key on one master, or give the CA: " + Remedy.CLUSTER_CA.in(fleet));
+                        Help.of("restore the key on one master").orAfter(", ", "or give the CA: ", Remedy.CLUSTER_CA));
             }
             var lost = lost(fleet, ca);
             if (lost.isPresent()) {

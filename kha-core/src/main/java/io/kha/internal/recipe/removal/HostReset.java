@@ -99,7 +99,7 @@ public record HostReset(StepId stepId, String title)
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        var obstacle = StoppedDocker.refusal(seen, cluster).or(() -> ExistingEtcdLimits.resetRefusal(seen, cluster));
+        var obstacle = StoppedDocker.refusal(seen, fleet).or(() -> ExistingEtcdLimits.resetRefusal(seen, cluster));
         if (obstacle.isPresent()) {
             return obstacle.get();
         }

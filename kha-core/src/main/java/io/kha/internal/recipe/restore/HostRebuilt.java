@@ -189,7 +189,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         return ResetScope.of(seen, cluster, files.functions())
                 .refusal()
                 .or(() -> EtcdData.foreign(seen, cluster))
-                .or(() -> StoppedDocker.refusal(seen, cluster))
+                .or(() -> StoppedDocker.refusal(seen, fleet))
                 .orElseGet(() -> Decision.change(reason.get(), ops));
     }
 

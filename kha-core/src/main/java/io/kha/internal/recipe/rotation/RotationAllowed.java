@@ -24,9 +24,11 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -108,7 +110,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                         .toList();
                 var keep =
                         live.isEmpty() ? "" : ", with " + live + " back in the cluster until this stage has finished";
-                return Decision.refused(WHERE, "these nodes have not left yet: " + leaving, applyFirst(fleet) + keep);
+                return Reported.refused(fleet, WHERE, "these nodes have not left yet: " + leaving, Help.of(applyFirst(fleet), keep));
             }
             // a stage that was cut off may have to bring the API back
             return note.map(RotationNote::done).orElse(true)
@@ -116,7 +118,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     : Decision.satisfied();
         }
         if (!Ownership.isOurs(seen.host(), fleet) || (Where.isNode(cluster, seen.host()) && mustJoin(seen, fleet))) {
-            return Decision.refused(seen.host().name(), "the host is not part of the cluster yet", applyFirst(fleet));
+            return Reported.refused(fleet, seen.host().name(), "the host is not part of the cluster yet", applyFirst(fleet));
         }
         var other = note.stream()
                 .flatMap(now -> now.keys().stream())
@@ -135,22 +137,23 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
             var strangers = member.strangers(seen);
             if (strangers.isPresent() && !joinsWait) {
                 return member.membership(seen).forgotten(cluster).isEmpty()
-                        ? Decision.refused(WHERE, "etcd still has members of leaving hosts", applyFirst(fleet))
+                        ? Reported.refused(fleet, WHERE, "etcd still has members of leaving hosts", applyFirst(fleet))
                         : strangers.get();
             }
         }
         if (note.isPresent() && !sameKeys(note.get())) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     WHERE,
                     note.get().state(fleet) + ", but you named " + RotationNote.spelled(keys, fleet),
-                    "all keys of a rotation go through its stages together: "
-                            + note.get().remedy(fleet.cluster()));
+                    Help.of("all keys of a rotation go through its stages together: ", note.get().remedy(fleet.cluster())));
         }
         if (note.isPresent() && note.get().stage() == stage) {
             return Decision.satisfied();
         }
         if (note.isPresent() && note.get().next() != stage) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     WHERE,
                     note.get().state(fleet) + ", so " + Remedy.spelled(stage, fleet) + " is not the next stage",
                     note.get().remedy(fleet.cluster()));
@@ -162,12 +165,12 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
     /** Warns that the last stage has found no rotation, so that nobody takes its success for a revocation. */
     public static Optional<Problem> nothingToEnd(Fleet fleet) {
         return Known.orElse(() -> RotationNote.of(fleet).isEmpty(), false)
-                ? Optional.of(Problem.warning(WHERE, "no rotation is under way, so no key is dropped", begin(fleet)))
+                ? Optional.of(Reported.warning(fleet, WHERE, "no rotation is under way, so no key is dropped", begin()))
                 : Optional.empty();
     }
 
-    private static String begin(Fleet fleet) {
-        return "to begin one, name at least one key in " + Remedy.ROTATE_KEYS.in(fleet, Rotation.TRUST_BOTH);
+    private static Help begin() {
+        return Help.of("to begin one, name at least one key in ", Remedy.ROTATE_KEYS.of(Rotation.TRUST_BOTH));
     }
 
     /** Whether a node has to join before the stage. A new master that has the keys waits until there is one signer again. */
@@ -181,15 +184,15 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
     }
 
     /** An apply refuses a new CA before its rotation. During one it postpones an upgrade, and the joins that need it. */
-    private String applyFirst(Fleet fleet) {
+    private Help applyFirst(Fleet fleet) {
         var cluster = fleet.cluster();
-        var apply = "apply " + Remedy.NEW_PLAN.in(fleet);
+        var apply = Help.of("apply ", Remedy.NEW_PLAN);
         if (RotationNote.of(fleet).isEmpty()) {
             var given = keys.stream().flatMap(key -> CaFiles.of(key).stream()).anyMatch(ca -> ca.given(cluster)
                     .isPresent());
-            return "first " + apply + (given ? ", still without the new CA" : "");
+            return Help.of("first ", apply, given ? ", still without the new CA" : "");
         }
-        return RotationNote.withRunningVersion(fleet).orElse("first " + apply);
+        return RotationNote.withRunningVersion(fleet).orElse(Help.of("first ", apply));
     }
 
     private static Stream<Step> earlierWork(Host host, Cluster cluster) {
@@ -210,7 +213,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         var cluster = fleet.cluster();
         var release = Release.of(cluster);
         if (stage != Rotation.TRUST_BOTH || keys.isEmpty()) {
-            return Decision.refused(WHERE, "no rotation is under way", begin(fleet));
+            return Reported.refused(fleet, WHERE, "no rotation is under way", begin());
         }
         if (!release.isMaintained() || (keys.contains(Rotation.Key.SERVICE_ACCOUNTS) && !release.bindsTokens())) {
             return Decision.refused(
@@ -220,28 +223,29 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         }
         if (keys.contains(Rotation.Key.CLUSTER_CA)
                 && cluster.kubeadm().certificatesDir().isPresent()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     WHERE,
                     "with kubeadm.certificatesDir the controller-manager would not see the files of the rotation",
-                    "first apply the definition without certificatesDir");
+                    Help.of(Help.remove("kubeadm.certificatesDir"), "first ", Remedy.APPLY.as("apply the definition"), " without certificatesDir"));
         }
         if (keys.contains(Rotation.Key.ETCD_CA) && cluster.etcd().existing().isPresent()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     WHERE,
                     "kha does not rotate the CA of an existing etcd",
-                    "leave " + Remedy.spelled(Rotation.Key.ETCD_CA, fleet)
-                            + " out; to change the apiservers' credentials, give new ones to "
-                            + Remedy.EXISTING_ETCD.in(fleet) + " and apply a plan");
+                    Help.of("leave ", Remedy.spelled(Rotation.Key.ETCD_CA, fleet), " out").or("to change the apiservers' credentials, give new ones to ", Remedy.EXISTING_ETCD, " and ", Remedy.APPLY.as("apply a plan")));
         }
         if (seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()) {
-            return Decision.refused(WHERE, "a restore has not finished", "first " + Remedy.RESTORE.applied(cluster));
+            return Reported.refused(fleet, WHERE, "a restore has not finished", Help.of("first ", Remedy.RESTORE.run()));
         }
         if (Pending.upgrade(fleet)
                 || seen.get(Pending.UPGRADE.read()).exists()
                 || (Where.isNode(cluster, seen.host()) && Components.of(cluster).hasOtherKubelet(seen, fleet))
                 || earlierWork(seen.host(), cluster)
                         .anyMatch(step -> !(step.decide(seen, fleet) instanceof Decision.Satisfied))) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     WHERE,
                     "an upgrade, a change of settings or the renewal of expired certificates has to finish before a rotation",
                     applyFirst(fleet));
@@ -251,10 +255,11 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                 .filter(OWN_FILES.asMatchPredicate())
                 .toList();
         if (!flags.isEmpty()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     WHERE,
                     "these flags of the definition name files that kha does not rotate: " + String.join(", ", flags),
-                    "apply the definition without these flags first");
+                    Help.of(Help.set("extraArgs"), Remedy.APPLY.as("apply the definition"), " without these flags first"));
         }
         return keys.stream()
                 .sorted()
@@ -294,11 +299,10 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                 .toList();
         return others.isEmpty()
                 ? Decision.satisfied()
-                : Decision.refused(
+                : Reported.refused(
+                        fleet,
                         WHERE,
                         "these nodes are not in the definition, and would lose the API: " + String.join(", ", others),
-                        "add them to the definition; or name " + String.join(", ", others) + " in "
-                                + Remedy.LEAVING.in(fleet) + ", and apply " + Remedy.NEW_PLAN.in(fleet)
-                                + "; or drain and delete these nodes");
+                        Help.of("add them to the definition").or("or name ", String.join(", ", others), " in ", Remedy.LEAVING.on(others), ", and apply ", Remedy.NEW_PLAN).or("or drain and delete these nodes"));
     }
 }

@@ -18,11 +18,11 @@ public final class RotationCheck extends NamedCheck {
         var stale = StaleMasters.names(fleet);
         if (!stale.isEmpty()) {
             return stale.stream()
-                    .map(name -> error(name, StaleMasters.WHAT, StaleMasters.remedy(name, fleet)))
+                    .map(name -> error(fleet, name, StaleMasters.WHAT, StaleMasters.remedy(List.of(name))))
                     .toList();
         }
         return RotationNote.of(fleet).stream()
-                .map(note -> warning(fleet.cluster().name(), note.state(fleet), note.remedy(fleet.cluster())))
+                .map(note -> warning(fleet, fleet.cluster().name(), note.state(fleet), note.remedy(fleet.cluster())))
                 .toList();
     }
 }

@@ -4,7 +4,9 @@ import io.kha.Rotation;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -51,11 +53,12 @@ record RotationProven(Rotation stage) implements Step {
         return behind.isEmpty() || RotationJoined.isUnjoinedMaster(seen, fleet.cluster())
                 ? Decision.satisfied()
                 : StaleMasters.refusal(fleet) // then the stage and its keys may be that master's
-                        .orElseGet(() -> Decision.refused(
+                        .orElseGet(() -> Reported.refused(
+                                fleet,
                                 seen.host().name(),
                                 "these files were not updated by the rotation stage " + Remedy.spelled(stage, fleet)
                                         + ": " + String.join(", ", behind),
-                                "remove " + RotationStep.MARKERS + "* on the host, and apply that stage again"));
+                                Help.of(Help.command(seen.host(), "rm -f " + RotationStep.MARKERS + "*").as("remove " + RotationStep.MARKERS + "* on the host, and "), Remedy.ROTATE_STAGE.of(stage).as("apply that stage again"))));
     }
 
     private Stream<String> behind(RotatedKey key, Seen seen, Fleet fleet) {

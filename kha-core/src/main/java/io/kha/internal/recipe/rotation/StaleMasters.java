@@ -5,8 +5,10 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
@@ -66,22 +68,21 @@ public final class StaleMasters {
         return History.on(master).newest().map(History.Entry::number).orElse(0);
     }
 
-    public static String remedy(String names, Fleet fleet) {
-        return "use the current definition, with " + names + " in " + Remedy.LEAVING.in(fleet) + ", and "
-                + Remedy.APPLY.applied(fleet.cluster());
+    public static Help remedy(List<String> names) {
+        return Help.of("use the current definition, with ", String.join(", ", names), " in ", Remedy.LEAVING.on(names), ", and ", Remedy.APPLY.run());
     }
 
     /** A stale master's note tells nothing of the cluster's rotation. A restore deals with such a master itself. */
     static List<Problem> review(Reviewer.Draft plan) {
-        var names = Known.orElse(() -> String.join(", ", names(plan.fleet())), "");
+        var names = Known.orElse(() -> names(plan.fleet()), List.<String>of());
         return names.isEmpty() || Trait.ENDS_RESTORE.isIn(plan.recipe())
                 ? RotationNote.review(plan)
-                : List.of(Problem.error(names, WHAT, remedy(names, plan.fleet())));
+                : List.of(Reported.error(plan.fleet(), String.join(", ", names), WHAT, remedy(names)));
     }
 
     /** Such a master could sign with a CA that the cluster no longer trusts. */
     public static Optional<Decision> refusal(Fleet fleet) {
-        var names = String.join(", ", names(fleet));
-        return names.isEmpty() ? Optional.empty() : Optional.of(Decision.refused(names, WHAT, remedy(names, fleet)));
+        var names = names(fleet);
+        return names.isEmpty() ? Optional.empty() : Optional.of(Reported.refused(fleet, String.join(", ", names), WHAT, remedy(names)));
     }
 }

@@ -11,8 +11,11 @@ import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.workloads.Workloads;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -109,11 +112,12 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
                 .toList();
         var owned = left.stream().filter(pod -> Workload.of(pod).isPresent()).toList();
         if (owned.isEmpty() && !left.isEmpty()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     "rotation",
                     "these pods still use the credentials that they started with: "
                             + left.stream().map(ObjectConditions::name).collect(Collectors.joining(", ")),
-                    "delete the pods or wait until they finish, then apply the stage again; if a pod reloads its token and CA files or does not use them, give it the annotation io.kha/reloads-credentials=true");
+                    Help.of(Help.manual("delete the pods or wait until they finish"), Remedy.RETRY.as(", then apply the stage again")).or("if a pod reloads its token and CA files or does not use them, give it the annotation io.kha/reloads-credentials=true"));
         }
         // Every run of a stage sends the same patch. The digest tells stages apart, whatever the clock does.
         var annotation = Map.of(

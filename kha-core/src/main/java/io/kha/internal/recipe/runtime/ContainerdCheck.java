@@ -1,10 +1,11 @@
 package io.kha.internal.recipe.runtime;
 
-import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
 import io.kha.step.Decision;
@@ -26,24 +27,25 @@ public final class ContainerdCheck extends NamedCheck {
         return Symptom.findings(fleet.answering(ContainerdNeed.hosts(cluster)).stream()
                 .map(fleet::seen)
                 .filter(seen -> seen.get(Roles.KUBELET).exists() && ContainerdNeed.isFromKha(seen, cluster))
-                .flatMap(seen -> finding(seen, cluster).stream())
+                .flatMap(seen -> finding(seen, fleet).stream())
                 .map(found ->
                         new Symptom(found).root(found.severity() == Finding.Severity.ERROR ? Rank.SETTING : Rank.NONE))
                 .toList());
     }
 
-    private Optional<Finding> finding(Seen seen, Cluster cluster) {
+    private Optional<Finding> finding(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         var name = seen.host().name();
         var refusal = ContainerdNeed.refusal(seen, cluster).map(Decision.Refused.class::cast);
-        var remedy = refusal.map(Decision.Refused::remedy).orElse("apply a plan, which sends the binaries");
+        var remedy = refusal.map(it -> Reported.help(fleet, it)).orElse(Remedy.APPLY.as("apply a plan, which sends the binaries"));
         var sent = SentPrograms.of(seen);
         return Stream.of(RuntimeProject.values())
                 .flatMap(project -> sent.missing(project, seen).stream())
                 .findFirst()
-                .map(path -> error(name, path + " is missing, so the node may not start or stop pods", remedy))
-                .or(() -> ContainerdPlaced.damagedRunc(seen).map(what -> error(name, what, remedy)))
+                .map(path -> error(fleet, name, path + " is missing, so the node may not start or stop pods", remedy))
+                .or(() -> ContainerdPlaced.damagedRunc(seen).map(what -> error(fleet, name, what, remedy)))
                 .or(() -> refusal.map(Decision.Refused::what)
                         .or(() -> ContainerdPlaced.reason(seen, cluster))
-                        .map(what -> warning(name, what, remedy)));
+                        .map(what -> warning(fleet, name, what, remedy)));
     }
 }

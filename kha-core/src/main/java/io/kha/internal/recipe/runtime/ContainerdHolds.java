@@ -2,6 +2,7 @@ package io.kha.internal.recipe.runtime;
 
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.StepId;
@@ -29,7 +30,7 @@ public final class ContainerdHolds extends NamedCheck {
         return Symptom.differences(fleet.answering(hosts(fleet.cluster())).stream()
                 .filter(host -> ContainerdSet.mayBeTakenBack(fleet.seen(host), fleet))
                 .flatMap(host -> fault(fleet.seen(host), fleet).stream()
-                        .map(what -> error(host.name(), what, "apply the definition")))
+                        .map(what -> error(fleet, host.name(), what, Remedy.APPLY.as("apply the definition"))))
                 .toList());
     }
 

@@ -10,7 +10,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
@@ -18,6 +18,7 @@ import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -198,14 +199,11 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
     }
 
     private static Decision otherRoot(Seen seen, Fleet fleet, String has, String wanted) {
-        return Decision.refused(
+        return Reported.refused(
+                fleet,
                 seen.host().name(),
                 "containerd has the node's images and containers in " + has
                         + ", and would lose them with the directory " + wanted,
-                "set system.containerd.root to " + has
-                        + (fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "")
-                        + "; or reset the host and let it join again (reset a worker with "
-                        + Remedy.RESET_HOSTS.in(fleet) + ", and a master by applying with it in "
-                        + Remedy.LEAVING.in(fleet) + ")");
+                Help.of("set system.containerd.root to ", has, fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "", Help.set("system.containerd.root", has).when(fleet.cluster().node(seen.host()).pool().isEmpty())).or("or ", Help.rejoin(fleet.cluster(), seen.host())));
     }
 }

@@ -4,7 +4,9 @@ import io.kha.Cluster;
 import io.kha.Problem;
 import io.kha.Version;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -45,25 +47,26 @@ final class EarlierRuntime {
                         .ifPresent(has -> hosts.computeIfAbsent(has, any -> new ArrayList<>())
                                 .add(host.name()));
             }
-            hosts.forEach((has, names) -> warnings.add(warning(String.join(", ", names), project, has, cluster)));
+            hosts.forEach((has, names) -> warnings.add(warning(String.join(", ", names), project, has, fleet)));
         }
         return warnings;
     }
 
-    private static Problem warning(String hosts, RuntimeProject project, Version has, Cluster cluster) {
+    private static Problem warning(String hosts, RuntimeProject project, Version has, Fleet fleet) {
+        var cluster = fleet.cluster();
         var wanted = project.wanted(cluster);
         if (has.compareTo(wanted) > 0) {
-            return Problem.warning(
+            return Reported.warning(
+                    fleet,
                     hosts,
                     project + " " + has + " stays, because kha does not downgrade it to the definition's " + wanted,
-                    "set " + Remedy.DOWNLOAD_VERSION.in(cluster, project.toString(), has.toString())
-                            + " or a later version. To get " + wanted + ", replace the nodes with new hosts");
+                    Help.of("set ", Remedy.DOWNLOAD_VERSION.of(project.toString(), has.toString()), " or a later version").orAfter(". ", "To get ", wanted, ", replace the nodes with new hosts"));
         }
-        return Problem.warning(
+        return Reported.warning(
+                fleet,
                 hosts,
                 project + " " + has + " from an earlier version of kha stays installed, although kha now defaults to "
                         + wanted,
-                "set " + Remedy.DOWNLOAD_VERSION.in(cluster, project.toString(), wanted.toString())
-                        + ", which drains one node after the other; or set " + has + " to keep it");
+                Help.of("set ", Remedy.DOWNLOAD_VERSION.of(project.toString(), wanted.toString()), ", which drains one node after the other").or("or set ", Remedy.DOWNLOAD_VERSION.of(project, has).as(has + " to keep it")));
     }
 }

@@ -4,7 +4,9 @@ import io.kha.Downloads;
 import io.kha.Version;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.releases.Artifact;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -45,17 +47,14 @@ final class RuncOnKernel {
                 ? Optional.of(RuntimeProject.RUNC.atHand(fleet))
                 : sent(seen);
         return runc.filter(version -> fails(version, seen))
-                .map(version -> Decision.refused(
+                .map(version -> Reported.refused(
+                        fleet,
                         seen.host().name(),
                         "runc " + version + " starts no container on Ubuntu's kernel 5.4",
-                        "set "
-                                + Remedy.DOWNLOAD_VERSION.in(
-                                        cluster, "runc", Artifact.RUNC.version(cluster.kubernetes()))
-                                + (cluster.downloads()
+                        Help.of("set ", Remedy.DOWNLOAD_VERSION.of("runc", Artifact.RUNC.version(cluster.kubernetes())), cluster.downloads()
                                                 .flatMap(Downloads::bundle)
                                                 .isPresent()
                                         ? " and write a new bundle"
-                                        : "")
-                                + "; or boot a newer kernel, such as that of the package linux-generic-hwe-20.04"));
+                                        : "").or("or boot a newer kernel, such as that of the package linux-generic-hwe-20.04")));
     }
 }

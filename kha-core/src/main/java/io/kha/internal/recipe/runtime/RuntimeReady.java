@@ -220,7 +220,7 @@ public final class RuntimeReady extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var runtime = fleet.cluster().runtime();
         var unit = seen.unit(runtime.unit());
-        var refusal = StoppedDocker.refusal(seen, fleet.cluster()).or(() -> RuntimeCheck.refusal(seen, fleet));
+        var refusal = StoppedDocker.refusal(seen, fleet).or(() -> RuntimeCheck.refusal(seen, fleet));
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -4,10 +4,13 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.NginxConfig;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
@@ -34,7 +37,8 @@ public final class StoppedDocker {
                         Read.file(EtcdUnit.PATH));
     }
 
-    public static Optional<Decision> refusal(Seen seen, Cluster cluster) {
+    public static Optional<Decision> refusal(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         if (cluster.runtime().engine() != Engine.DOCKER) {
             return Optional.empty();
         }
@@ -46,12 +50,11 @@ public final class StoppedDocker {
         var first = !unit.exists()
                 ? "install Docker again, "
                 : NeededOps.masked(unit) ? "run `systemctl unmask docker`, " : "";
-        return Optional.of(Decision.refused(
+        return Optional.of(Reported.refused(
+                fleet,
                 seen.host().name(),
                 "Docker does not run, so kha cannot see the containers that it has made there",
-                first
-                        + "run `systemctl start docker` on the host, then plan again. If Docker cannot be fixed, switch the host off and name it in "
-                        + Remedy.LEAVING.in(cluster) + ", or as absent for " + Remedy.RESET_CLUSTER.in(cluster)));
+                Help.of(Help.manual(first).when(!first.isEmpty()), "run ", Help.command(seen.host(), "systemctl start docker"), " on the host, then ", Remedy.RETRY).orAfter(". ", "If Docker cannot be fixed, ", Help.manual("switch the host off"), " and name it in ", Remedy.LEAVING.on(seen.host())).orAfter(", ", "or as absent for ", Remedy.RESET_CLUSTER.on(seen.host()))));
     }
 
     private static boolean hasNginx(Seen seen) {

@@ -1,13 +1,15 @@
 package io.kha.internal.recipe.state;
 
-import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.FileState;
 import io.kha.transport.Op;
@@ -57,14 +59,13 @@ public final class Roles {
     }
 
     /** Refuses a host whose node has joined under another name than the definition's. */
-    public static Optional<Decision> renamed(Host host, String node, Cluster cluster) {
+    public static Optional<Decision> renamed(Host host, String node, Fleet fleet) {
         return node.equals(host.name())
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
+                : Optional.of(Reported.refused(
+                        fleet,
                         host.name(),
                         "the host is already the node " + node + ", and a node cannot be renamed",
-                        "keep the name: " + Remedy.HOST.in(cluster, node, host.address())
-                                + "; or first apply a definition that has that host only in "
-                                + Remedy.LEAVING.in(cluster) + ", and then this one"));
+                        Help.of("keep the name: ", Remedy.HOST.of(node, host.address()).on(host)).or("or first apply a definition that has that host only in ", Remedy.LEAVING.mention(), ", and then this one")));
     }
 }

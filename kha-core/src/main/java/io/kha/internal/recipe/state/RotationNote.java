@@ -7,9 +7,11 @@ import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -103,13 +105,11 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return keys.stream().sorted().map(key -> Remedy.spelled(key, fleet)).toList();
     }
 
-    public String remedy(Cluster cluster) {
+    public Help remedy(Cluster cluster) {
         var out = cluster.outForRepair().stream().map(Host::name).toList();
-        return (out.isEmpty()
-                        ? ""
-                        : Remedy.END_REPAIR.in(cluster, String.join(", ", out)) + ", apply "
-                                + Remedy.NEW_PLAN.in(cluster) + ", and ")
-                + Remedy.ROTATE_STAGE.applied(cluster, next());
+        return Help.of(Remedy.END_REPAIR.of(String.join(", ", out)).on(out), ", apply ", Remedy.NEW_PLAN, ", and ")
+                .when(!out.isEmpty())
+                .and(Remedy.ROTATE_STAGE.run(next()));
     }
 
     /** Postpones the steps of another plan that cannot run now, and warns of the rotation. A restore ends it. */
@@ -119,10 +119,10 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
             if (note == null || Trait.REPLACES_DATA.isIn(plan.recipe())) {
                 return List.of();
             }
-            var remedy = joinFirst(plan) + note.remedy(plan.fleet().cluster());
+            var remedy = joinFirst(plan).and(note.remedy(plan.fleet().cluster()));
             if (Trait.ENDS_RESTORE.isIn(plan.recipe()) && Trait.NEEDS_ONE_AUTHORITY.isAmong(plan.steps())) {
                 return List.of(
-                        Problem.error("rotation", note.state(plan.fleet()), remedy)); // no part of an undo can wait
+                        Reported.error(plan.fleet(), "rotation", note.state(plan.fleet()), remedy)); // no part of an undo can wait
             }
             for (var step : plan.steps()) {
                 if (!note.isOver() && Trait.NEEDS_ONE_AUTHORITY.isOf(step.id())) {
@@ -131,34 +131,33 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                     plan.postpone(step.id(), "the rotation's stage has to finish first", remedy);
                 }
             }
-            return List.of(Problem.warning("rotation", note.state(plan.fleet()), remedy));
+            return List.of(Reported.warning(plan.fleet(), "rotation", note.state(plan.fleet()), remedy));
         } catch (UnknownRead u) {
             return u.why() == UnknownRead.Why.UNASKED
                     ? List.of()
-                    : List.of(Problem.error("rotation", String.valueOf(u.getMessage()), "plan again"));
+                    : List.of(Reported.error(plan.fleet(), "rotation", String.valueOf(u.getMessage()), Help.of(Remedy.RETRY)));
         }
     }
 
     /** A stage needs all hosts joined, and a join would wait with the upgrade. */
-    private static String joinFirst(Reviewer.Draft plan) {
+    private static Help joinFirst(Reviewer.Draft plan) {
         return Trait.JOINS.isAmong(plan.steps())
                         || Stream.of(StepId.values())
                                 .map(StepId::id)
                                 .filter(Trait.JOINS::isOf)
                                 .anyMatch(id -> PlannedFleet.postpones(plan.fleet(), id))
                 ? withRunningVersion(plan.fleet())
-                        .map(first -> first + ", then ")
-                        .orElse("")
-                : "";
+                        .map(first -> first.and(", then "))
+                        .orElse(Help.NONE)
+                : Help.NONE;
     }
 
     /** The advice to apply the definition without its upgrade; empty if it has none. */
-    public static Optional<String> withRunningVersion(Fleet fleet) {
+    public static Optional<Help> withRunningVersion(Fleet fleet) {
         return Apiservers.existing(fleet).stream()
                 .flatMap(master -> Pending.runningVersion(fleet.seen(master), fleet.cluster()).stream())
                 .findFirst()
-                .map(version -> "set " + Remedy.SET_VERSION.in(fleet, version)
-                        + " until the rotation finishes, and apply " + Remedy.NEW_PLAN.in(fleet));
+                .map(version -> Help.of("set ", Remedy.SET_VERSION.of(version), " until the rotation finishes, and apply ", Remedy.NEW_PLAN));
     }
 
     /** The definition with which a master's units run: with the signer apart, while the cluster has two authorities. */

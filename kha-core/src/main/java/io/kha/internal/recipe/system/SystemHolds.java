@@ -6,6 +6,7 @@ import io.kha.OperatingSystem;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -63,7 +64,7 @@ public final class SystemHolds extends NamedCheck {
                     findings.add(
                             error(host.name(), fault.get().what(), fault.get().remedy()));
                 } else if (decision instanceof Decision.Change change) {
-                    findings.add(error(host.name(), change.reason(), "apply the definition"));
+                    findings.add(error(fleet, host.name(), change.reason(), Remedy.APPLY.as("apply the definition")));
                 } else if (decision instanceof Decision.Refused refused) {
                     findings.add(error(host.name(), refused.what(), refused.remedy()));
                 }

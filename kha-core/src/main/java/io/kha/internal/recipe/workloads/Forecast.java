@@ -2,10 +2,13 @@ package io.kha.internal.recipe.workloads;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Problem;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.OtherNodes.Obstacle;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -31,6 +34,7 @@ final class Forecast {
             ". If this needs a change in the definition, apply that change by itself first";
 
     private final Cluster cluster;
+    private final Function<Diagnostic, Problem> report;
     private final PlannedDrains drains;
     private final Map<String, List<Pod>> byWorkload;
     private final LabelIndex<Pod> pods;
@@ -52,7 +56,9 @@ final class Forecast {
             List<JsonNode> nodes,
             List<JsonNode> allPods,
             List<JsonNode> volumes,
-            Predicate<Pod> scheduled) {
+            Predicate<Pod> scheduled,
+            Function<Diagnostic, Problem> report) {
+        this.report = report;
         this.scheduled = scheduled;
         this.cluster = cluster;
         this.drains = drains;
@@ -142,7 +148,7 @@ final class Forecast {
                             !resolvable.contains(other),
                             other + " selects pods of " + pod.workload()
                                     + " too, and Kubernetes cannot evict a pod that has two PDBs",
-                            "delete one of the two PDBs, or change its selector"));
+                            Remedy.ALLOW_EVICTION.as("delete one of the two PDBs, or change its selector")));
                 }
             }
             own.stream()
@@ -183,7 +189,7 @@ final class Forecast {
                     evicted,
                     true,
                     "the PDB never allows an eviction",
-                    "give the application more replicas, or " + Remedy.ALLOW_EVICTION.in(cluster) + ": " + kubectl));
+                    Help.of("give the application more replicas").orAfter(", ", "or ", Remedy.ALLOW_EVICTION, ": ", kubectl)));
         }
         var lost = evicted.stream()
                 .filter(pod -> pod.ready && (pod.isBare() || unplaced.containsKey(pod)))
@@ -202,8 +208,8 @@ final class Forecast {
                             + " pods there be evicted, and "
                             + lost.size() + " cannot run elsewhere: "
                             + obstacle(lost.get(0)).words(),
-                    "add a node that can run the pods; or accept their downtime, and relax the PDB until the apply has finished: "
-                            + kubectl));
+                    Remedy.MAKE_ROOM.as("add a node that can run the pods")
+                            .or(Remedy.ALLOW_EVICTION.as("or accept their downtime, and relax the PDB until the apply has finished: " + kubectl))));
         }
         return now > 0
                 ? Optional.empty()
@@ -212,14 +218,14 @@ final class Forecast {
                         evicted,
                         false,
                         "the PDB allows no eviction now, with " + healthy + " of " + expected + " pods healthy",
-                        "make these pods ready before the apply, or " + relax + kubectl));
+                        Help.of("make these pods ready before the apply").orAfter(", ", "or ", Remedy.ALLOW_EVICTION.as(relax + kubectl))));
     }
 
     private Obstacle obstacle(Pod pod) {
         return unplaced.getOrDefault(pod, new Obstacle("no controller creates them again", true));
     }
 
-    private Problem blocks(JsonNode budget, List<Pod> evicted, boolean lasting, String why, String remedy) {
+    private Problem blocks(JsonNode budget, List<Pod> evicted, boolean lasting, String why, Help remedy) {
         var name = ObjectConditions.name(budget);
         var accepted = cluster.maintenance().acceptPdbs();
         var certain = lasting
@@ -229,20 +235,16 @@ final class Forecast {
         var what = "the PodDisruptionBudget " + name + (certain ? " will" : " may") + " block the drain of "
                 + Lists.few(nodes(evicted)) + ": " + why;
         // A refusal would keep a host in the middle of its work.
-        return certain && !drains.resumes()
-                ? Problem.error(
-                        WHERE,
-                        what,
-                        remedy + APPLY_FIRST
-                                + "; if a Kubernetes operator moves these pods during the drain, accept the PDB: "
-                                + Remedy.ACCEPT_PDBS.in(cluster, Lists.with(accepted, name)))
-                : Problem.warning(
-                        WHERE,
-                        what,
-                        accepted.contains(name)
-                                ? "the PDB is accepted, so the drain waits for a Kubernetes operator to move the pods; if that times out, "
-                                        + remedy
-                                : remedy);
+        boolean refuses = certain && !drains.resumes();
+        var waits = "the PDB is accepted, so the drain waits for a Kubernetes operator to move the pods; if that times out, ";
+        var help = refuses
+                ? remedy.and(APPLY_FIRST)
+                        .or(
+                                "if a Kubernetes operator moves these pods during the drain, accept the PDB: ",
+                                Remedy.ACCEPT_PDBS.of(Lists.with(accepted, name)))
+                : Help.of(accepted.contains(name) ? waits : "", remedy);
+        var error = help.error(ErrorCode.UNKNOWN, cluster.wording(), WHERE, what);
+        return report.apply(refuses ? error : error.as(Problem.Severity.WARNING, WHERE));
     }
 
     private Map<String, Problem> pending() {

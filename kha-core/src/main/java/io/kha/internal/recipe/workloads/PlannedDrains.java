@@ -13,6 +13,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Release;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
@@ -70,7 +71,7 @@ public record PlannedDrains(
                     .filter(node -> !out.contains(ApiLists.name(node)))
                     .toList();
             Function<PlannedDrains, Forecast> forecast =
-                    drains -> new Forecast(cluster, drains, inService, lists.get(1), lists.get(2), scheduled(fleet));
+                    drains -> new Forecast(cluster, drains, inService, lists.get(1), lists.get(2), scheduled(fleet), it -> Reported.problem(fleet, it));
             var now = of(plan, lists.get(0));
             var problems = forecast.apply(now).problems(lists.get(3), lists.get(4));
             held.removeAll(now.returning);

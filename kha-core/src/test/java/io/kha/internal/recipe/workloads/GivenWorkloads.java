@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Diagnostic;
 import io.kha.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,6 +92,6 @@ final class GivenWorkloads {
     List<Problem> forecast(List<String> returning, List<String> going) {
         var drains = new PlannedDrains(
                 new LinkedHashSet<>(returning), new LinkedHashSet<>(going), Set.of(), autoscaled, false);
-        return new Forecast(cluster, drains, nodes, pods, volumes, pod -> true).problems(budgets, services);
+        return new Forecast(cluster, drains, nodes, pods, volumes, pod -> true, Diagnostic::problem).problems(budgets, services);
     }
 }

@@ -1,9 +1,11 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import java.util.List;
 
 /** {@code api/aggregated}: every APIService has a server, whoever has made it. */
 final class AggregatedApis extends ApiCheck {
@@ -23,8 +25,7 @@ final class AggregatedApis extends ApiCheck {
                         "",
                         "the APIService " + each.name() + " is unavailable, so deleted namespaces stay Terminating: "
                                 + Shown.plain(available.text("reason")),
-                        "check the pods of the Service " + service.text("namespace") + "/" + service.text("name")
-                                + "; if it is gone for good, run `kubectl delete apiservice " + each.name() + "`");
+                        Help.of("check the pods of the Service ", service.text("namespace"), "/", service.text("name")).or("if it is gone for good, run ", Help.command(List.of(), "kubectl delete apiservice " + each.name())));
             }
         }
     }

@@ -4,7 +4,9 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.Wording;
 import io.kha.internal.objects.UnexpectedAnswer;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
@@ -87,7 +89,7 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
         if (!applies.test(fleet.cluster())) {
             return List.of();
         }
-        var findings = new Findings(id());
+        var findings = new Findings(id(), fleet.cluster().wording());
         try {
             find(fleet.seen(Fleet.API), fleet, findings);
         } catch (UnexpectedAnswer e) {
@@ -103,9 +105,11 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
     /** The findings of a check. */
     static final class Findings {
         private final String check;
+        private final Wording wording;
         private final List<Symptom> all = new ArrayList<>();
 
-        private Findings(String check) {
+        private Findings(String check, Wording wording) {
+            this.wording = wording;
             this.check = check;
         }
 
@@ -115,6 +119,22 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
 
         void error(Sign sign, String host, String what, String remedy) {
             all.add(new Symptom(new Finding(Severity.ERROR, check, host, what, remedy), sign));
+        }
+
+        void error(String host, String what, Help help) {
+            error(Sign.NONE, host, what, help);
+        }
+
+        void error(Sign sign, String host, String what, Help help) {
+            all.add(new Symptom(new Finding(Severity.ERROR, check, host, what, ""), sign).helped(help, wording));
+        }
+
+        void warning(String host, String what, Help help) {
+            warning(Sign.NONE, host, what, help);
+        }
+
+        void warning(Sign sign, String host, String what, Help help) {
+            all.add(new Symptom(new Finding(Severity.WARNING, check, host, what, ""), sign).helped(help, wording));
         }
 
         void warning(String host, String what, String remedy) {

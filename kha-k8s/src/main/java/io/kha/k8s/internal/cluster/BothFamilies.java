@@ -1,9 +1,12 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import java.util.List;
 
 /** {@code network/families}: in a dual stack, each node has its second address, and Kubernetes' own pods have an address of each family. */
 final class BothFamilies extends ApiCheck {
@@ -26,8 +29,7 @@ final class BothFamilies extends ApiCheck {
                         Sign.DIFFERS,
                         host.name(),
                         "the node lacks its second address " + second + "; it has " + String.join(", ", addresses),
-                        "apply the cluster; if the plan has no changes, start the kubelet with --node-ip="
-                                + host.address() + "," + second);
+                        Remedy.APPLY.as("apply the cluster").or("if the plan has no changes, start the kubelet with --node-ip=", host.address(), ",", second));
             }
         });
         for (var pod : Pods.of(api).all()) {
@@ -41,8 +43,8 @@ final class BothFamilies extends ApiCheck {
                         pod.text("spec", "nodeName"),
                         "the pod " + pod.name() + " has only the address " + addresses.get(0)
                                 + ", but the cluster has IPv4 and IPv6",
-                        "turn on both IP families in the pod network, then run `kubectl -n kube-system delete pod "
-                                + pod.name() + "`");
+                        Help.of(Help.manual("turn on both IP families in the pod network, then run "), Help.command(List.of(), "kubectl -n kube-system delete pod "
+                                + pod.name())));
             }
         }
     }

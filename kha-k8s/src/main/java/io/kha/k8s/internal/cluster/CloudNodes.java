@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.nodes.InitializedNodes;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
@@ -28,19 +29,15 @@ final class CloudNodes extends ApiCheck {
                         host.name(),
                         "no cloud-controller-manager has initialized the node, so it has the taint "
                                 + InitializedNodes.TAINT + " and accepts no ordinary pods",
-                        (cloud.controller().isPresent()
-                                                || cloud.controllerChart().isPresent()
-                                        ? "apply the cluster; if the controller runs,"
-                                        : "install the cloud controller manager, or give its manifest to the definition's cloudProvider; if it runs,")
-                                + " its log says why it does not find the machine");
+                        Help.of(cloud.controller().isPresent()
+                                                || cloud.controllerChart().isPresent() ? Remedy.APPLY.as("apply the cluster").or("if the controller runs,") : Help.of("install the cloud controller manager").orAfter(", ", "or give its manifest to the definition's cloudProvider").or("if it runs,"), " its log says why it does not find the machine"));
             } else if (!has.equals(wanted)) {
                 findings.error(
                         Sign.DIFFERS,
                         host.name(),
                         "the node has " + (has.isEmpty() ? "no provider id" : "the provider id " + has)
                                 + ", but the definition has " + wanted,
-                        "correct the definition; or if it is right, reset the host with " + Remedy.RESET_HOSTS.in(fleet)
-                                + " and apply, because a node keeps its id");
+                        Help.of("correct the definition").or("or if it is right, reset the host with ", Remedy.RESET_HOSTS.on(host), Remedy.APPLY.as(" and apply"), ", because a node keeps its id"));
             }
         });
     }

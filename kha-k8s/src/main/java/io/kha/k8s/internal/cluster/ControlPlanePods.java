@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.remedy.Help;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -34,7 +35,7 @@ final class ControlPlanePods extends ApiCheck {
                     findings.error(
                             master.name(),
                             "pod " + name + " is not ready: " + Pods.trouble(pod.get()),
-                            "run `kubectl -n kube-system logs " + name + "`");
+                            Help.of("run ", Help.command(List.of(), "kubectl -n kube-system logs " + name)));
                 }
             }
         }

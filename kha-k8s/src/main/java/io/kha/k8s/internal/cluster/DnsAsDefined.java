@@ -3,6 +3,8 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.client.ApiRelease;
@@ -36,9 +38,7 @@ final class DnsAsDefined extends ApiCheck {
                     "",
                     "the ConfigMap kube-system/coredns is missing, so no new pod of the DNS can start",
                     cluster.binaries().isPresent()
-                                    || DnsChanges.replacement(cluster, api).isPresent()
-                            ? "apply the cluster"
-                            : installing("coredns"));
+                                    || DnsChanges.replacement(cluster, api).isPresent() ? Remedy.APPLY.as("apply the cluster") : Help.of(installing("coredns")));
             return;
         }
         if (cluster.dns().equals(Dns.defaults())) {
@@ -55,7 +55,7 @@ final class DnsAsDefined extends ApiCheck {
                     Sign.DIFFERS,
                     "",
                     "the DNS is not as defined: " + String.join("; ", changes.differences()),
-                    "apply the cluster");
+                    Remedy.APPLY.as("apply the cluster"));
         }
     }
 }

@@ -2,10 +2,13 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cni;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import java.util.List;
 
 /**
  * {@code dns/pods}: the cluster's DNS is there and its pods are ready, one at least where kha makes the pods' network; several of them are
@@ -27,7 +30,7 @@ final class DnsPods extends ApiCheck {
             findings.warning(
                     "",
                     "the cluster has no DNS",
-                    cluster.binaries().isPresent() ? "apply the cluster" : installing("coredns"));
+                    cluster.binaries().isPresent() ? Remedy.APPLY.as("apply the cluster") : Help.of(installing("coredns")));
         }
         if (CloudInitialized.isAwaited(api, fleet)
                 && DnsNodes.of(api).isEmpty()
@@ -40,7 +43,7 @@ final class DnsPods extends ApiCheck {
             findings.error(
                     "",
                     "no DNS pod is ready: pods cannot resolve names",
-                    "run `kubectl -n kube-system describe pod -l k8s-app=kube-dns`");
+                    Help.of("run ", Help.command(List.of(), "kubectl -n kube-system describe pod -l k8s-app=kube-dns")));
         }
         var staying = new Pods(pods).staying();
         var crowded = staying.onlyNode();
@@ -50,9 +53,8 @@ final class DnsPods extends ApiCheck {
             findings.warning(
                     crowded.get(),
                     "all DNS pods are on this node: if the node fails, pods cannot resolve names",
-                    "run `kubectl -n kube-system delete pod "
-                            + staying.on(crowded.get()).all().get(0).name()
-                            + "`, so that Kubernetes starts another pod on another node");
+                    Help.of("run ", Help.command(List.of(), "kubectl -n kube-system delete pod "
+                            + staying.on(crowded.get()).all().get(0).name()), ", so that Kubernetes starts another pod on another node"));
         }
         for (var pod : staying.all()) {
             if (!Pods.ready(pod)) {
@@ -60,7 +62,7 @@ final class DnsPods extends ApiCheck {
                 findings.warning(
                         pod.text("spec", "nodeName"),
                         "pod " + pod.name() + " is not ready: " + Pods.trouble(pod) + warnings.of(pod.name()),
-                        "run `kubectl -n kube-system describe pod " + pod.name() + "`");
+                        Help.of("run ", Help.command(List.of(), "kubectl -n kube-system describe pod " + pod.name())));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
@@ -49,10 +50,10 @@ final class KubeProxyHealthy extends ApiCheck {
                     "",
                     "kube-proxy uses the API at "
                             + String.join(", ", config.get().servers()) + ", not at " + server,
-                    "apply the cluster");
+                    Remedy.APPLY.as("apply the cluster"));
         }
         if (!KubeProxyConfig.isInForce(configMap.get(), daemonSet.get())) {
-            findings.warning("", "kube-proxy may run with an older configuration", "apply the cluster");
+            findings.warning("", "kube-proxy may run with an older configuration", Remedy.APPLY.as("apply the cluster"));
         }
         var pods = Pods.of(api).labelled("k8s-app", "kube-proxy");
         var having = pods.nodes();

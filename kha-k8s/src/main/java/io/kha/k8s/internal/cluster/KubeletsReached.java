@@ -3,6 +3,8 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.ServedPorts;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -41,9 +43,7 @@ final class KubeletsReached extends ApiCheck {
                         question.getKey().name(),
                         "the API does not reach the kubelet, so `kubectl logs` and `exec` fail for its pods: "
                                 + PodsReached.words(answer),
-                        answer.body().contains("x509:")
-                                ? "the apiserver refuses the kubelet's certificate: apply a plan with pki.kubeletServingCertificates, or renew the certificate that you gave the kubelet"
-                                : ServedPorts.toReachKubelet(question.getKey(), fleet.cluster()));
+                        answer.body().contains("x509:") ? Help.of(Help.set("pki.kubeletServingCertificates", true), "the apiserver refuses the kubelet's certificate: ", Remedy.APPLY.as("apply a plan"), " with pki.kubeletServingCertificates").orAfter(", ", "or renew the certificate that you gave the kubelet") : Help.of(ServedPorts.toReachKubelet(question.getKey(), fleet.cluster())));
             }
             if (answer.status() == 0) {
                 return; // after a timeout, the other kubelets were not asked

@@ -5,6 +5,8 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.RolloutStatus;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Symptom.Sign;
@@ -59,7 +61,7 @@ final class ManifestsServe extends ApiCheck {
                         Sign.DIFFERS,
                         "",
                         name + " is not as defined: " + ManifestsDrift.words(own),
-                        "apply the cluster, or put the change into the manifest");
+                        Remedy.APPLY.as("apply the cluster").orAfter(", ", "or put the change into the manifest"));
             }
         }
     }
@@ -80,13 +82,13 @@ final class ManifestsServe extends ApiCheck {
                             .map(each -> each.name() + " " + changes.state(each))
                             .toList());
             if (!kinds.isEmpty()) {
-                var remedy = "install the CRD, unless an earlier add-on has it; then apply the cluster";
+                var remedy = Help.manual("install the CRD, unless an earlier add-on has it; then ").and(Remedy.APPLY.as("apply the cluster"));
                 findings.error(Sign.DIFFERS, "", what + "; there is no CRD for " + Lists.few(kinds), remedy);
             } else if (due.stream()
                     .anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {
-                findings.error(Sign.DIFFERS, "", what, "apply the cluster");
+                findings.error(Sign.DIFFERS, "", what, Remedy.APPLY.as("apply the cluster"));
             } else {
-                findings.warning(Sign.DIFFERS, "", what, "apply the cluster");
+                findings.warning(Sign.DIFFERS, "", what, Remedy.APPLY.as("apply the cluster"));
             }
         }
         if (!RolloutStatus.canBeAwaited(fleet)) {

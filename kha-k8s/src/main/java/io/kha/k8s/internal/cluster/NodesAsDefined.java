@@ -5,6 +5,8 @@ import io.kha.Host;
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -35,11 +37,7 @@ final class NodesAsDefined extends ApiCheck {
                         host.name(),
                         "the node has the address " + String.join(", ", addresses(node)) + ", but the definition has "
                                 + host.address(),
-                        master
-                                ? "if the master has both addresses, start its kubelet with --node-ip=" + host.address()
-                                        + "; otherwise give the master its former address again, or replace it (a master cannot move to another address)"
-                                : "apply the cluster; if the plan has no changes, start the kubelet with --node-ip="
-                                        + host.address());
+                        master ? Help.of("if the master has both addresses, start its kubelet with --node-ip=", host.address()).or("otherwise give the master its former address again").orAfter(", ", "or replace it (a master cannot move to another address)") : Remedy.APPLY.as("apply the cluster").or("if the plan has no changes, start the kubelet with --node-ip=", host.address()));
             }
             var roles = NodeRoles.KEYS.stream()
                     .filter(node.at("metadata", "labels").texts()::containsKey)
@@ -52,14 +50,14 @@ final class NodesAsDefined extends ApiCheck {
                                 + (isTainted(node) || cluster.mastersRunPods()
                                         ? ""
                                         : " and the taint, so it accepts ordinary pods"),
-                        "apply the cluster, which gives the node its role again");
+                        Remedy.APPLY.as("apply the cluster, which gives the node its role again"));
             } else if (master) {
                 taint(node, cluster, findings);
             } else if (!roles.isEmpty()) {
                 findings.warning(
                         host.name(),
                         "the worker's node has the label of a master",
-                        "run `kubectl label node " + host + " " + String.join("- ", roles) + "-`");
+                        Help.of("run ", Help.command(List.of(), "kubectl label node " + host + " " + String.join("- ", roles) + "-")));
             }
         });
         if (nodes.values().stream().anyMatch(node -> !node.text("metadata", "annotations", NodeRoles.READY_BEFORE)
@@ -80,11 +78,11 @@ final class NodesAsDefined extends ApiCheck {
             findings.warning(
                     node.name(),
                     "the master's node has no taint, so it accepts ordinary pods",
-                    "run `kubectl taint node " + node.name() + " "
+                    Help.of("run ", Help.command(List.of(), "kubectl taint node " + node.name() + " "
                             + NodeRoles.masterTaint(cluster.kubernetes())
-                            + ":NoSchedule`; or, to allow pods on all masters, set mastersRunPods in the definition; or, to allow pods on this master only, run `kubectl annotate node "
+                            + ":NoSchedule")).or("or, to allow pods on all masters, set mastersRunPods in the definition", Help.set("mastersRunPods", true)).or("or, to allow pods on this master only, run ", Help.command(List.of(), "kubectl annotate node "
                             + node.name() + " "
-                            + RUNS_PODS + "=true`");
+                            + RUNS_PODS + "=true")));
         }
     }
 

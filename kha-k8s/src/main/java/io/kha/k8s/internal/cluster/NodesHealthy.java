@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.client.Wait;
@@ -50,12 +51,12 @@ final class NodesHealthy extends ApiCheck {
                             Sign.DIFFERS,
                             "",
                             host + " is out for repair, but has not been drained",
-                            "apply the cluster before you switch the host off");
+                            Remedy.APPLY.as("apply the cluster before you switch the host off"));
                 }
                 continue;
             }
             if (node == null) {
-                findings.error(host.name(), "the host is not a node of the cluster", NodesReady.join(cluster));
+                findings.error(host.name(), "the host is not a node of the cluster", NodesReady.join(host, cluster));
                 continue;
             }
             if (!node.is("Ready")) {
@@ -80,15 +81,13 @@ final class NodesHealthy extends ApiCheck {
                         Sign.DIFFERS,
                         host.name(),
                         NodesReady.otherVersion(version, cluster),
-                        NodesReady.remedy(version, cluster));
+                        NodesReady.remedy(host, version, cluster));
             }
             if (node.text("spec", "unschedulable").equals("true")) {
                 findings.warning(
                         host.name(),
                         "the node is cordoned, so it accepts no new pods",
-                        repair(node).isEmpty()
-                                ? "run `kubectl uncordon " + host.name() + "`"
-                                : "apply the cluster, which returns the repaired host to service");
+                        repair(node).isEmpty() ? Help.of("run ", Help.command(List.of(), "kubectl uncordon " + host.name())) : Remedy.APPLY.as("apply the cluster, which returns the repaired host to service"));
             }
         }
         DaemonSets.stalled(api, findings);
@@ -108,15 +107,14 @@ final class NodesHealthy extends ApiCheck {
                         Sign.DIFFERS,
                         "",
                         host + " is leaving, but is still a node or has come back",
-                        "apply a plan, which removes the node and resets the host");
+                        Remedy.APPLY.as("apply a plan, which removes the node and resets the host"));
             }
         }
         if (!others.isEmpty()) {
             findings.warning(
                     "",
                     "the definition does not name these nodes of the cluster: " + String.join(", ", others),
-                    "add them to the definition, or name them in " + Remedy.LEAVING.in(fleet)
-                            + "; nodes that joined with a join command from kha need not be listed");
+                    Help.of("add them to the definition").orAfter(", ", "or name them in ", Remedy.LEAVING.on(others), "; nodes that joined with a join command from kha need not be listed"));
         }
     }
 }

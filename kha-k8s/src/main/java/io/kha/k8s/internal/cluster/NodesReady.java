@@ -4,9 +4,11 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.step.Decision;
@@ -29,21 +31,24 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
     public static final String NODES = "/api/v1/nodes";
 
     /** The usual remedy for a kubelet of another version. */
-    static final String KEEP =
-            "apply a plan if the node has missed an upgrade or one was interrupted; otherwise define the version that the nodes have. A kubelet that was replaced by hand needs a restart";
+    static final Help KEEP =
+            Remedy.APPLY.as("apply a plan if the node has missed an upgrade or one was interrupted").or("otherwise define the version that the nodes have. A kubelet that was replaced by hand needs a restart");
 
     /** How a host becomes a node that is none: a kubelet says once, when it starts, that it is there. */
-    static final String JOIN =
-            "apply the cluster to join the host. If the host had joined before, run `systemctl restart kubelet` there. If it had joined a cluster that no longer exists, run `kubeadm reset -f --skip-phases=remove-etcd-member` there, and apply. A reset without this option can delete the data of an etcd member";
-
-    /** Before 1.15 a reset has no such option, and spares an etcd that kubeadm did not make. */
-    static String join(Cluster cluster) {
+    static Help join(Host host, Cluster cluster) {
+        var restart = Help.of("run ", Help.command(host, "systemctl restart kubelet"), " there");
         if (cluster.binaries().isPresent()) {
-            return "apply the cluster; if the host was a node before, run `systemctl restart kubelet` there";
+            return Remedy.APPLY.as("apply the cluster").or("if the host was a node before, ", restart);
         }
-        return ApiRelease.of(cluster).resetSkipsPhases()
-                ? JOIN
-                : JOIN.replaceFirst(" -f --skip[^`]*", "").replaceFirst("\\. A reset.*", "");
+        // Before 1.15 a reset has no such option, and spares an etcd that kubeadm did not make.
+        boolean skips = ApiRelease.of(cluster).resetSkipsPhases();
+        var reset = Help.command(host, "kubeadm reset" + (skips ? " -f --skip-phases=remove-etcd-member" : ""));
+        return Remedy.APPLY
+                .as("apply the cluster to join the host")
+                .orAfter(". ", "If the host had joined before, ", restart)
+                .orAfter(". ", "If it had joined a cluster that no longer exists, run ", reset)
+                .and(Remedy.APPLY.as(" there, and apply"))
+                .and(skips ? ". A reset without this option can delete the data of an etcd member" : "");
     }
 
     private final boolean anyVersion;
@@ -82,7 +87,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
             var own = ready.get(host.name());
             var refusal = own == null
                     ? otherName(host, byAddress, fleet)
-                    : otherVersion(host, own, fleet.cluster()).filter(any -> !upgradeWaits && !anyVersion);
+                    : otherVersion(host, own, fleet).filter(any -> !upgradeWaits && !anyVersion);
             if (refusal.isPresent()) {
                 return refusal.get();
             }
@@ -90,30 +95,29 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
         return super.decideOnAnswers(seen, fleet);
     }
 
-    private static Optional<Decision> otherVersion(Host host, Doc node, Cluster cluster) {
+    private static Optional<Decision> otherVersion(Host host, Doc node, Fleet fleet) {
+        var cluster = fleet.cluster();
         var version = node.text("status", "nodeInfo", "kubeletVersion");
         return version.isEmpty() || KubeletSkew.isAsDefined(version, host, cluster)
                 ? Optional.empty()
-                : Optional.of(Decision.refused(host.name(), otherVersion(version, cluster), remedy(version, cluster)));
+                : Optional.of(Reported.refused(fleet, host.name(), otherVersion(version, cluster), remedy(host, version, cluster)));
     }
 
     /** No apply takes a kubelet back by a minor version. */
-    static String remedy(String version, Cluster cluster) {
+    static Help remedy(Host host, String version, Cluster cluster) {
         return KubeletSkew.version(version)
                 .filter(has -> has.minor() > cluster.kubernetes().minor())
-                .map(has -> "if the cluster was upgraded, define " + Remedy.SET_VERSION.in(cluster, has)
-                        + ". If it was rolled back without this node, reset the host with "
-                        + Remedy.RESET_HOSTS.in(cluster) + " and apply")
+                .map(has -> Help.of("if the cluster was upgraded, define ", Remedy.SET_VERSION.of(has)).orAfter(". ", "If it was rolled back without this node, reset the host with ", Remedy.RESET_HOSTS.on(host), " and ", Remedy.APPLY.as("apply")))
                 .orElse(KEEP);
     }
 
     private static Optional<Decision> otherName(Host host, Map<String, Doc> byAddress, Fleet fleet) {
         return Optional.ofNullable(byAddress.get(host.address()))
-                .map(n -> Decision.refused(
+                .map(n -> Reported.refused(
+                        fleet,
                         host.name(),
                         "the node at " + host.address() + " has the name " + n.name(),
-                        "use that name in the definition: " + Remedy.HOST.in(fleet, n.name(), host.address())
-                                + "; or if the node no longer exists: kubectl delete node " + n.name()));
+                        Help.of("use that name in the definition: ", Remedy.HOST.of(n.name(), host.address()).on(host)).or("or if the node no longer exists: kubectl delete node ", n.name())));
     }
 
     /** The message about a kubelet that is not of the cluster's version. The steps that install programs use the same words. */

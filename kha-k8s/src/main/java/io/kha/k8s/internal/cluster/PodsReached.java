@@ -5,6 +5,7 @@ import io.kha.Cni;
 import io.kha.Host;
 import io.kha.internal.nodes.PodTraffic;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
@@ -47,14 +48,10 @@ final class PodsReached extends ApiCheck {
         });
     }
 
-    private static String remedy(String node, Cluster cluster) {
+    private static Help remedy(String node, Cluster cluster) {
         var defined =
                 NodesReady.nodes(cluster).stream().anyMatch(host -> host.name().equals(node));
-        return cluster.network().kind() == Cni.Kind.BRIDGE && !defined
-                ? "only the definition's nodes have routes to their pods: add the node, or name it in "
-                        + Remedy.LEAVING.in(cluster)
-                : PodTraffic.advice(cluster.network()) + ", and check that net.ipv4.ip_forward is 1 there"
-                        + PodTraffic.offloading(cluster.network());
+        return cluster.network().kind() == Cni.Kind.BRIDGE && !defined ? Help.of("only the definition's nodes have routes to their pods: add the node").orAfter(", ", "or name it in ", Remedy.LEAVING.on(node)) : Help.of(PodTraffic.advice(cluster.network()), ", and check that net.ipv4.ip_forward is 1 there", PodTraffic.offloading(cluster.network()));
     }
 
     /** The answer that is none of the pod's. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cni;
 import io.kha.DualStack;
 import io.kha.Hosts;
+import io.kha.Wording;
 import io.kha.internal.nodes.HostPortRules;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.RepairWaits;
@@ -148,9 +149,9 @@ class ChecksTest {
                 List.of(
                         "ERROR nodes/healthy m1: not Ready: Kubelet stopped posting node status.: read the"
                                 + " kubelet's log on the host with `journalctl -u kubelet`",
-                        "ERROR nodes/healthy m2: the node has Kubernetes 1.36.1, not 1.36.2: " + NodesReady.KEEP,
+                        "ERROR nodes/healthy m2: the node has Kubernetes 1.36.1, not 1.36.2: " + NodesReady.KEEP.text(Wording.JAVA),
                         "WARNING nodes/healthy m3: the node is cordoned, so it accepts no new pods: run `kubectl uncordon m3`",
-                        "ERROR nodes/healthy w1: the host is not a node of the cluster: " + NodesReady.JOIN,
+                        "ERROR nodes/healthy w1: the host is not a node of the cluster: " + "apply the cluster to join the host. If the host had joined before, run `systemctl restart kubelet` there. If it had joined a cluster that no longer exists, run `kubeadm reset -f --skip-phases=remove-etcd-member` there, and apply. A reset without this option can delete the data of an etcd member",
                         "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
                                 + " add them to the definition,"
                                 + " or name them in .leaving(..); nodes that joined with a join command from kha need not be listed"),

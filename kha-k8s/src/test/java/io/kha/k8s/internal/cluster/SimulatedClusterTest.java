@@ -10,6 +10,7 @@ import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
+import io.kha.Wording;
 import io.kha.internal.objects.Doc;
 import io.kha.testing.Failure;
 import io.kha.testing.SimulatedFleet;
@@ -153,8 +154,9 @@ class SimulatedClusterTest {
         var master = cluster.masters().get(1);
         try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
             kha.apply(kha.plan(cluster)).orThrow();
-            var advised = Pattern.compile("`(kubeadm reset[^`]*)`").matcher(NodesReady.JOIN);
-            assertTrue(advised.find(), NodesReady.JOIN);
+            var join = NodesReady.join(master, cluster).text(Wording.JAVA);
+            var advised = Pattern.compile("`(kubeadm reset[^`]*)`").matcher(join);
+            assertTrue(advised.find(), join);
             var reset = new Op.Exec(List.of(advised.group(1).split(" ")), null, null, Duration.ofMinutes(1), Map.of());
             try (var connection = fleet.connect(master);
                     var lease = connection.lease("operator", true)) {
