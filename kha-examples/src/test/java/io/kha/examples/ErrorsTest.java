@@ -97,14 +97,24 @@ class ErrorsTest extends OnTheLab {
     }
 
     @Test
-    void hostWithTooLittleSpace() {
-        script.ssh("worker-1", "mount -t tmpfs -o size=8m full /var/lib");
-        String message;
+    void nodeWhoseStateIsHiddenByAMount() {
+        var message = refusedWithEmpty("/var/lib");
+        assertTrue(message.contains("/var/lib/kha/cluster is missing") && message.contains("findmnt"), message);
+        assertTrue(!message.contains("kubeadm reset"), message);
+    }
+
+    private String refusedWithEmpty(String directories) {
+        script.ssh("worker-1", "for each in " + directories + "; do mount -t tmpfs -o size=8m full $each; done");
         try {
-            message = refused(lab.ssh());
+            return refused(lab.ssh());
         } finally {
-            script.ssh("worker-1", "umount -l /var/lib");
+            script.ssh("worker-1", "umount -l " + directories);
         }
+    }
+
+    @Test
+    void hostWithTooLittleSpace() {
+        var message = refusedWithEmpty("/var/lib /etc/kubernetes"); // without both, the worker looks like a new host
         assertTrue(message.contains("worker-1"), message);
         assertTrue(
                 message.contains("7 MiB are free on /var/lib, but a new node needs 2048")

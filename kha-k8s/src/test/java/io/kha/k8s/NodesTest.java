@@ -111,10 +111,10 @@ class NodesTest {
     }
 
     @Test
-    void aKubeletOfANewerMinorVersionMayHaveMissedARollback() {
+    void aKubeletOfANewerMinorVersionIsNotResetWhileTheMastersHaveThatVersion() {
         var findings =
                 kha.verify(cluster.with(c -> c.kubernetes("1.34.3"))).findings().toString();
-        assertTrue(findings.contains("rolled back without this node, reset the host with resetHosts"), findings);
+        assertTrue(findings.contains("if the cluster was upgraded, define") && !findings.contains("reset"), findings);
     }
 
     @Test

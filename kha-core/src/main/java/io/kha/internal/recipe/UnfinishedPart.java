@@ -112,7 +112,7 @@ final class UnfinishedPart implements StatusPart {
                     .map(Host::name)
                     .toList();
             if (!hosts.isEmpty()) {
-                var remedy = work.equals(RENEWAL) ? Remedy.RENEW.applied(cluster) : VersionsCheck.remedy(fleet);
+                var remedy = work.equals(RENEWAL) ? Remedy.RENEW.applied(cluster) : VersionsCheck.remedy(fleet).text(cluster.wording());
                 var what = work.equals(UPGRADE) ? target(versions, cluster) + " " + work.what : work.what;
                 status.unfinished(work.kind, hosts, what, remedy);
             }
@@ -121,7 +121,7 @@ final class UnfinishedPart implements StatusPart {
                 .newest()
                 .filter(last -> !last.ended())
                 .ifPresent(last -> status.unfinished(
-                        "apply", List.of(), Highlights.named(last) + " has not finished", VersionsCheck.remedy(fleet)));
+                        "apply", List.of(), Highlights.named(last) + " has not finished", VersionsCheck.remedy(fleet).text(fleet.cluster().wording())));
     }
 
     /** The definition may have been reverted, and no control plane may have the new version yet. */

@@ -41,6 +41,7 @@ final class Actions {
             case END_REPAIR -> on(edit("remove-hosts", "outForRepair"), first);
             case FORGET -> on(edit("remove-hosts", ""), first);
             case HOST -> Action.of(Action.EDIT, "rename-host", List.of(), Map.of("name", text));
+            case KEEP_MASTERS -> on(edit("move-hosts", "masters"), first);
             case ADD_MASTER -> edit("add", "masters");
             case ACCEPT_PDBS -> edit("add", "maintenance.acceptPdbs", json(names(first)));
             case IGNORE_PREFLIGHT -> edit("add", "kubeadm.ignorePreflight", json(names(first)));

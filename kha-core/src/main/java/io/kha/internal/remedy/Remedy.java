@@ -77,6 +77,7 @@ public enum Remedy {
     AS_IN_BACKUP("change the definition to match the backup", "change the definition to match the backup"),
     ADD_MASTER("add a master", "add a master"),
     FORGET("delete %s from the definition", "delete %s from the definition"),
+    KEEP_MASTERS("move %s from .leaving(..) back to .masters(..)", "move %s from `leaving` back to `masters`"),
     END_REPAIR("remove %s from .outForRepair(..)", "remove %s from `outForRepair`"),
     SET_ENDPOINT("with the endpoint %s", "with the endpoint %s"),
     SET_VERSION(".kubernetes(\"%s\")", "`kubernetes: %s`"),

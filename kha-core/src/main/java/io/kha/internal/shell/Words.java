@@ -2,6 +2,7 @@ package io.kha.internal.shell;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -10,6 +11,8 @@ import java.util.stream.Collectors;
  * @hidden
  */
 public final class Words {
+    private static final Pattern QUOTED = Pattern.compile("'((?:[^']++|'\\\\'')*+)'");
+
     private Words() {}
 
     /** Quotes a value so that a POSIX shell reads exactly this value. */
@@ -26,5 +29,13 @@ public final class Words {
     /** Quotes several values and separates them by blanks. */
     public static String quote(List<String> values) {
         return values.stream().map(Words::quote).collect(Collectors.joining(" "));
+    }
+
+    /** The inverse of {@link #quote(List)}. */
+    public static List<String> unquote(String quoted) {
+        return QUOTED.matcher(quoted)
+                .results()
+                .map(word -> word.group(1).replace("'\\''", "'"))
+                .toList();
     }
 }

@@ -17,6 +17,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedy;
@@ -157,8 +158,11 @@ public record BackupContents(
                     cluster.masters(),
                     ErrorCode.NOT_BUILT,
                     "no backup was made, because no master of " + cluster.name()
-                            + " that answers has the cluster's keys and kube-apiserver settings. Check the masters, or apply a plan first. If the cluster was never built completely, or its reset was interrupted, restore a backup or finish with "
-                            + Remedy.RESET.in(fleet));
+                            + " that answers has the cluster's keys and kube-apiserver settings. Check the masters, or apply a plan first"
+                            + (ControlPlane.allAnswer(fleet)
+                                    ? ". If the cluster was never built completely, or its reset was interrupted, restore a backup or finish with "
+                                            + Remedy.RESET.in(fleet)
+                                    : ""));
         }
         var first = masters.get(0);
         if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {

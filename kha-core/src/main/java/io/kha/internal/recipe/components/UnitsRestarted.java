@@ -15,8 +15,11 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.FilesInTurn;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
@@ -106,10 +109,9 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
             Predicate<Host> well =
                     master -> new UnitHealth(UnitProgram.APISERVER, master, fleet.cluster()).isWell(fleet.seen(master));
             if (masters.size() > 1 && masters.stream().filter(well).toList().equals(List.of(seen.host()))) {
-                return Decision.refused(
-                        seen.host().name(),
-                        "the only apiserver that is ready would restart",
-                        "run `systemctl stop kube-apiserver` on the other masters. An apply starts stopped units first, with the definition's settings");
+                return Reported.refused(fleet, seen.host().name(), "the only apiserver that is ready would restart",
+                        Help.of("run ", Help.command(masters.stream().filter(well.negate()).toList(), "systemctl stop kube-apiserver"),
+Remedy.APPLY.as(" on the other masters. An apply starts stopped units first, with the definition's settings")));
             }
             ops.addAll(Components.awaitOthers(seen, fleet, well.negate()));
         }

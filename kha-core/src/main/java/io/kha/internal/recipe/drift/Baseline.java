@@ -98,7 +98,7 @@ record Baseline(
         return names;
     }
 
-    private static Set<String> differences(SettingValues file, Map<String, String> given) {
+    static Set<String> differences(SettingValues file, Map<String, String> given) {
         var names = file.differences(given);
         given.forEach((name, value) -> {
             var has = file.values().get(name);

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Lists;
@@ -30,7 +31,6 @@ final class Credentials implements Comparison {
             "kubeconfig-fields",
             "^ +((server|certificate-authority-data|client-certificate): [^ @]+|insecure-skip-tls-verify: true|proxy-url:)");
 
-    private static final String REMEDY = "undo the change; or delete the file and " + LostFiles.APPLY;
     private static final List<Read.Certificates> CAS = Stream.of("ca", "front-proxy-ca", "etcd/ca")
             .map(name -> new Read.Certificates(PkiFiles.FOLDER + name + PkiFiles.CERTIFICATE))
             .toList();
@@ -53,14 +53,14 @@ final class Credentials implements Comparison {
         }
         seen.get(FIELDS).out().lines().map(line -> line.split(": *", 3)).forEach(words -> edit(
                         words[1], words[2].replaceAll("[\"']", ""), seen, fleet)
-                .ifPresent(what -> all.add(new Drift(words[0], Drift.Kind.EDITED, what, REMEDY))));
+                .ifPresent(what -> all.add(new Drift(words[0], Drift.Kind.EDITED, what, remedy(seen, words[0])))));
         for (var file : NodeFile.of(seen, fleet.cluster())) {
             if (file.kind() != NodeFile.Kind.SHARED && file.kind() != NodeFile.Kind.KUBELET && isStale(file, seen)) {
                 all.add(new Drift(
                         file.path(),
                         Drift.Kind.BROKEN,
                         "has a certificate that the cluster's CA has not signed",
-                        REMEDY));
+                        remedy(seen, file.path())));
             }
         }
         return all;
@@ -113,5 +113,9 @@ final class Credentials implements Comparison {
         } catch (GeneralSecurityException e) {
             return false;
         }
+    }
+
+    private static Help remedy(Seen seen, String path) {
+        return Help.of("undo the change", LostFiles.orAnew(seen.host(), path));
     }
 }

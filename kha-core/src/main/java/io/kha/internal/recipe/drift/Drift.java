@@ -1,11 +1,13 @@
 package io.kha.internal.recipe.drift;
 
+import io.kha.internal.remedy.Help;
+
 /**
  * How a node's file differs from what kha or kubeadm wrote.
  *
  * @param what the rest of a sentence that begins with the path; it has no secrets
  */
-record Drift(String path, Kind kind, String what, String remedy) {
+record Drift(String path, Kind kind, String what, Help remedy) {
     enum Kind {
         /** The node may well work with the edit. */
         EDITED,

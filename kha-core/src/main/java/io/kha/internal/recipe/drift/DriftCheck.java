@@ -62,15 +62,15 @@ public final class DriftCheck extends NamedCheck {
                     || Roles.isNode(seen)
                     || ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
                 comparisons(host, fleet.cluster()).forEach(each -> each.drift(seen, fleet)
-                        .forEach(drift -> found.add(symptom(host.name(), drift))));
+                        .forEach(drift -> found.add(symptom(fleet, host.name(), drift))));
             }
         }
         return Symptom.findings(found);
     }
 
-    private Symptom symptom(String host, Drift drift) {
+    private Symptom symptom(Fleet fleet, String host, Drift drift) {
         return drift.kind() == Drift.Kind.BROKEN
-                ? new Symptom(error(host, drift.sentence(), drift.remedy())).root(Brief.Rank.SETTING)
-                : new Symptom(warning(host, drift.sentence(), drift.remedy()), Symptom.Sign.DIFFERS);
+                ? new Symptom(error(fleet, host, drift.sentence(), drift.remedy())).root(Brief.Rank.SETTING)
+                : new Symptom(warning(fleet, host, drift.sentence(), drift.remedy()), Symptom.Sign.DIFFERS);
     }
 }

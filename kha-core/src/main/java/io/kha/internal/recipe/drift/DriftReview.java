@@ -6,7 +6,9 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Patches;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -42,7 +44,7 @@ public final class DriftReview {
     public static List<Problem> shadowed(Reviewer.Draft plan) {
         return each(plan, (seen, ops) -> Patches.TARGETS.stream()
                 .flatMap(pod -> LostFiles.shadows(pod, seen).stream().filter(any -> changes(pod, ops)))
-                .map(it -> Problem.error(seen.host().name(), it.sentence(), it.remedy() + ", and plan again")));
+                .map(it -> Reported.error(plan.fleet(), seen.host().name(), it.sentence(), it.remedy().and(", and ", Remedy.RETRY))));
     }
 
     private static boolean changes(String pod, List<Op> ops) {
@@ -71,7 +73,7 @@ public final class DriftReview {
                                             it.sentence() + ", and this plan overwrites it",
                                             "to keep the lines that the plan's diff removes, first move them into the definition or a separate drop-in file")),
                     Known.orElse(() -> lasting(seen, plan.fleet()), List.<Drift>of()).stream()
-                            .map(it -> Problem.warning(host, it.sentence(), it.remedy())));
+                            .map(it -> Reported.warning(plan.fleet(), host, it.sentence(), it.remedy())));
         });
     }
 

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.settings.FixedSettings;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.JsonTrees;
@@ -84,18 +86,25 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
                 : Optional.of("another value was set on " + Lists.few(hosts) + ", so choose one");
     }
 
-    String howToKeep(Fleet fleet) {
-        return keptBy.map(Edit::fields)
-                .map(yaml -> defined(fleet)
-                                .or(() -> rivals(fleet))
-                                .map(why -> why + "; to give all hosts this value instead, ")
-                                .orElse("to keep it, ")
-                        + Remedy.MERGE_SETTINGS.in(fleet, yaml)
-                        + (yaml.contains(SecretRule.MASK) ? " with the file's value for the asterisks" : "")
-                        + ", and apply that before any other change")
-                .orElse(
-                        removed
-                                ? "to keep this removal, also remove the setting from the definition if it is there"
-                                : "no setting of the definition can keep it");
+    Help howToKeep(Fleet fleet) {
+        if (keptBy.isEmpty()) {
+            return Help.of(
+                    removed
+                            ? "to keep this removal, also remove the setting from the definition if it is there"
+                            : "no setting of the definition can keep it");
+        }
+        if (FixedSettings.differsBetweenNodes(name, path, fleet)) {
+            return Help.of(
+                    "the definition cannot keep it, because other nodes run with another value, which must not change");
+        }
+        var yaml = fields(keptBy.get());
+        return Help.of(
+                defined(fleet)
+                        .or(() -> rivals(fleet))
+                        .map(why -> why + "; to give all hosts this value instead, ")
+                        .orElse("to keep it, "),
+                Remedy.MERGE_SETTINGS.of(yaml),
+                yaml.contains(SecretRule.MASK) ? " with the file's value for the asterisks" : "",
+                Remedy.APPLY.as(", and apply that before any other change"));
     }
 }

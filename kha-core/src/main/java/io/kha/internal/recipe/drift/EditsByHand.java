@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Patches;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.PlannedFleet;
@@ -91,13 +92,13 @@ final class EditsByHand implements Comparison {
                                 edit.path(),
                                 Drift.Kind.EDITED,
                                 "is edited: " + edit.name() + " " + edit.verb(),
-                                edit.howToKeep(fleet) + "; otherwise undo the edit in the file"))
+                                edit.howToKeep(fleet) .or("otherwise undo the edit in the file")))
                         .toList();
         var invalid = new Drift(
                 NodeFile.CONFIG,
                 Drift.Kind.EDITED,
                 "is not valid YAML",
-                "correct it; or delete it and " + LostFiles.APPLY);
+                Help.of("correct it", LostFiles.orAnew(seen.host(), NodeFile.CONFIG)));
         return LostFiles.listed(seen, "whole").contains(NodeFile.CONFIG)
                         && YamlTrees.ifReadable(seen.text(NodeFile.CONFIG)).isEmpty()
                 ? Lists.with(edits, invalid)

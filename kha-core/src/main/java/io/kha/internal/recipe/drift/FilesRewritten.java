@@ -18,7 +18,7 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.pki.CaFiles;
-import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.settings.SettingsStep;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
@@ -33,6 +33,7 @@ import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
@@ -169,7 +170,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         var cluster = fleet.cluster();
         var moved = LostFiles.moved(file, seen, fleet);
         if (moved.isPresent()) {
-            return moved.map(it -> Decision.refused(host, it.sentence(), it.remedy()));
+            return moved.map(it -> Reported.refused(fleet, host, it.sentence(), it.remedy()));
         }
         var copy = "copy the file from another master, put this host's name and address into it, and plan again";
         BiFunction<String, String, Optional<Decision>> refused =
@@ -225,6 +226,13 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                             + EncryptionConfig.FLAG,
                     copy);
         }
+        if (file.path().equals(Apiservers.MANIFEST.path())
+                && FixedSettings.undefinedPrefix(fleet).isPresent()) {
+            return refused.apply(
+                    "with a new manifest the apiserver would find no objects, because the definition lacks "
+                            + FixedSettings.PREFIX,
+                    copy);
+        }
         return file.path().equals(NodeFile.CONFIG) && otherConfig(fleet).isEmpty()
                 ? refused.apply(
                         "no other node has it",
@@ -243,13 +251,6 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 .findFirst();
     }
 
-    private static String adapted(String config, Seen seen, Cluster cluster) {
-        var text = config.replaceAll("(?m)^resolvConf: \"?/run/systemd/.*\n", "");
-        return RuntimeReady.reportsDriver(seen, cluster)
-                ? text.replaceAll("(?m)^(cgroupDriver: ).*", "$1" + RuntimeReady.cgroupDriver(seen, cluster))
-                : text;
-    }
-
     private static List<Op> ofKubelet(String path, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var mode = HardenedFiles.mode(cluster);
@@ -261,7 +262,8 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                         NeededOps.written(
                                 path,
                                 mode,
-                                Content.of(adapted(otherConfig(fleet).orElseThrow(), seen, cluster))));
+                                Content.of(new BorrowedConfig(seen, PlannedFleet.advisory(fleet))
+                                        .from(otherConfig(fleet).orElseThrow()))));
             case NodeFile.FLAGS -> List.of(NeededOps.written(path, mode, Content.of(flags(seen, cluster))));
             case NodeFile.CA -> List.of(NeededOps.written(path, mode, CaFiles.CLUSTER.trusted(fleet)));
             case NodeFile.CLIENT ->

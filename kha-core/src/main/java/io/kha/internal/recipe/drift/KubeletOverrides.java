@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -65,11 +66,11 @@ final class KubeletOverrides implements Comparison {
         return overridden.entrySet().stream()
                 .map(
                         it -> new Drift(
-                                NodeFile.CONFIG,
-                                Drift.Kind.NOT_IN_FORCE,
-                                "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
+                    NodeFile.CONFIG,
+                    Drift.Kind.NOT_IN_FORCE,
+                    "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
                                         + " overrides it",
-                                "remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)"))
+                    Help.of("remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)")))
                 .toList();
     }
 

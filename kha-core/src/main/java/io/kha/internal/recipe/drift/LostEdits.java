@@ -5,24 +5,24 @@ import io.kha.Loss;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
-import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** The edits by hand that a plan overwrites. It goes by the scripts that a plan shows, because an apply asks again, and a saved plan has nothing else. */
 public final class LostEdits {
-    private static final Pattern WORD = Pattern.compile("'([^']*)'");
 
     private LostEdits() {}
 
@@ -33,17 +33,15 @@ public final class LostEdits {
                         step.host(),
                         edit.path() + " (" + edit.name() + ")",
                         step.id(),
-                        "this " + edit.verb() + ", and the plan overwrites the file; " + edit.howToKeep(fleet)))
+                        "this " + edit.verb() + ", and the plan overwrites the file; " + edit.howToKeep(fleet).text(fleet.cluster().wording())))
                 .toList();
     }
 
     private static List<Edit> edits(PlannedStep step, Seen seen, Fleet fleet) {
         return step.ops().stream()
-                .map(op -> op.with().getOrDefault("argv", ""))
-                .filter(argv ->
-                        argv.startsWith("'bash' '-s' ") && EditsByHand.areCompared(seen.host(), fleet.cluster()))
-                .map(argv -> Matches.of(WORD, argv).toList())
-                .flatMap(argv -> overwritten(argv.get(2), argv.subList(3, argv.size()), seen, fleet).stream())
+                .flatMap(op -> HostScript.calledBy(op).stream())
+                .filter(any -> EditsByHand.areCompared(seen.host(), fleet.cluster()))
+                .flatMap(script -> overwritten(script.name(), script.arguments(), seen, fleet).stream())
                 .distinct()
                 .toList();
     }
@@ -87,7 +85,7 @@ public final class LostEdits {
         return List.of(named.split("[\\s=]")).contains(flag);
     }
 
-    /** Refuses a plan that takes from an apiserver the flag or the volume with which it decrypts. */
+    /** Refuses a plan that takes from an apiserver the flag or the volume with which it decrypts, or its prefix in etcd. */
     public static List<Problem> refusals(Reviewer.Draft plan) {
         var fleet = plan.fleet();
         var problems = new ArrayList<Problem>();
@@ -95,10 +93,11 @@ public final class LostEdits {
             var seen = fleet.seen(master);
             plan.steps().stream()
                     .filter(step -> step.host().equals(master.name()))
-                    .flatMap(step -> ofKeys(step, seen, fleet).stream())
-                    .map(edit -> Problem.error(
+                    .flatMap(step -> essential(step, seen, fleet).stream())
+                    .map(edit -> Reported.error(fleet,
                             master.name(),
-                            "the plan would make Secrets unreadable: it overwrites " + edit.path() + ", in which "
+                            "the plan would make " + (edit.name().equals(FixedSettings.PREFIX) ? "all objects" : "Secrets")
+                                    + " unreadable: it overwrites " + edit.path() + ", in which "
                                     + edit.name() + " " + edit.verb(),
                             edit.howToKeep(fleet)))
                     .forEach(problems::add);
@@ -106,11 +105,14 @@ public final class LostEdits {
         return problems;
     }
 
-    private static List<Edit> ofKeys(PlannedStep step, Seen seen, Fleet fleet) {
+    private static List<Edit> essential(PlannedStep step, Seen seen, Fleet fleet) {
         // Without an answer, losses() throws too, and the plan is refused for that.
         return Known.asked(() -> edits(step, seen, fleet)).orElse(List.of()).stream()
                 .filter(edit -> edit.path().equals(Apiservers.MANIFEST.path()) && !edit.removed())
                 .filter(edit -> {
+                    if (edit.name().equals(FixedSettings.PREFIX)) {
+                        return FixedSettings.undefinedPrefix(fleet).isPresent();
+                    }
                     var apiserver = StaticPod.of(seen, "kube-apiserver");
                     var defined = fleet.cluster()
                             .kubeadm()

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.drift;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Known;
@@ -12,6 +13,8 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Patches;
 import io.kha.internal.shell.Words;
 import io.kha.internal.util.Lists;
@@ -30,7 +33,7 @@ import java.util.stream.Stream;
 
 /** Finds the {@link NodeFile}s that are missing or empty, and manifests that exist twice. */
 final class LostFiles implements Comparison {
-    static final String APPLY = "apply a plan, which writes it again";
+    static final Help APPLY = Remedy.APPLY.as("apply a plan, which writes it again");
     static final List<Read<?>> READS =
             Lists.with(Roles.reads(), NodeFilesWhole.FILES, Pending.UPGRADE.read(), Credentials.FIELDS);
 
@@ -83,9 +86,15 @@ final class LostFiles implements Comparison {
                         "is missing, and seems to have been moved to " + copy,
                         Known.asked(() -> outdated(copy, file, seen, fleet))
                                         .flatMap(why -> why)
-                                        .orElse("if that is the manifest that ran last, run `" + move(copy, file.path())
-                                                + "` on the host; or")
-                                + " delete that copy and apply a plan, which writes a new manifest"));
+                                        .map(why -> Help.of(why))
+                                .orElse(Help.of(
+                                                "if that is the manifest that ran last, run ",
+                                                Help.command(seen.host(), move(copy, file.path())),
+                                                " on the host")
+                                        .or("or"))
+                                .and(
+                                        Help.manual(" delete that copy and "),
+                                        Remedy.APPLY.as("apply a plan, which writes a new manifest"))));
     }
 
     /** Tells of a copy from before an upgrade. etcd is compared with the other members, the rest with the host's other pods. */
@@ -119,7 +128,7 @@ final class LostFiles implements Comparison {
                         copy,
                         Drift.Kind.NOT_IN_FORCE,
                         "also defines the static pod " + pod + ", so the kubelet may ignore " + manifest,
-                        "run `" + move(copy, "/root/") + "` on the host, which may restart the pod"))
+                        Help.of("run ", Help.command(seen.host(), move(copy, "/root/")), " on the host, which may restart the pod")))
                 .toList();
     }
 
@@ -130,7 +139,8 @@ final class LostFiles implements Comparison {
             for (var file : on(seen, fleet.cluster())) {
                 var kind = file.isOnlyForKubeadm() ? Drift.Kind.EDITED : Drift.Kind.BROKEN;
                 var remedy = file.kind() == NodeFile.Kind.SHARED
-                        ? "apply a plan, which copies it from another master; if none has it, take it from a backup"
+                        ? Remedy.APPLY.as("apply a plan, which copies it from another master")
+                        .or("if none has it, take it from a backup")
                         : APPLY;
                 all.add(moved(file, seen, fleet).orElse(new Drift(file.path(), kind, "is missing or damaged", remedy)));
             }
@@ -140,5 +150,11 @@ final class LostFiles implements Comparison {
             Patches.TARGETS.forEach(pod -> all.addAll(shadows(pod, seen)));
         }
         return all;
+    }
+
+    /** The alternative of having a file written anew. */
+    static Help orAnew(Host host, String path) {
+        var deletion = Help.command(host, "rm " + Words.quote(path));
+        return Help.alternative("; ", deletion.as("or delete the file and "), APPLY);
     }
 }

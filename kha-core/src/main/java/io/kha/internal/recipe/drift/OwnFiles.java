@@ -24,6 +24,7 @@ import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmSettings;
@@ -54,6 +55,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds edits of the files that kha renders, by asking their steps what they would write. */
@@ -130,8 +132,8 @@ record OwnFiles(Recipe recipe) implements Comparison {
         return fields;
     }
 
-    @Override
-    public List<Drift> drift(Seen seen, Fleet fleet) {
+    /** How each file differs from what this version of kha writes; an empty text if it does not. */
+    private Map<String, String> differences(Seen seen, Fleet fleet) {
         var wanted = new TreeMap<>(units(seen.host(), fleet.cluster()));
         if (ContainerdNeed.hosts(fleet.cluster()).contains(seen.host()) && has(new ContainerdPlaced())) {
             wanted.putAll(Known.orElse(() -> ContainerdPlaced.unitFiles(seen, fleet.cluster()), Map.of()));
@@ -150,21 +152,40 @@ record OwnFiles(Recipe recipe) implements Comparison {
         wanted.keySet().removeIf(path -> path.startsWith("/var/") || path.equals(ReadyApiservers.LIST));
         wanted.putAll(Known.orElse(() -> ofBinaries(seen, fleet), Map.of()));
         wanted.putAll(Known.orElse(() -> ofEtcd(seen, fleet), Map.of()));
+        wanted.replaceAll((path, text) ->
+                Known.orEmpty(() -> difference(seen.text(path), text)).orElse(""));
+        return wanted;
+    }
+
+    @Override
+    public List<Drift> drift(Seen seen, Fleet fleet) {
         var all = new ArrayList<Drift>();
-        wanted.forEach((path, text) -> Known.orEmpty(() -> difference(seen.text(path), text))
-                .ifPresent(what -> applied(seen, fleet)
-                        .ifPresent(last -> all.add(new Drift(
-                                path,
-                                Drift.Kind.EDITED,
-                                what
-                                        + (last.build().equals(Build.current())
-                                                ? ""
-                                                : " (another version of kha applied last)"),
-                                (path.contains("/systemd/") && !seen.text(path).isEmpty()
-                                                ? "keep settings of your own in a drop-in with another name, and "
-                                                : "")
-                                        + LostFiles.APPLY)))));
+        differences(seen, fleet).forEach((path, what) -> {
+            if (what.isEmpty() || applied(seen, fleet).isEmpty()) {
+                return;
+            }
+            var exists = !seen.text(path).isEmpty();
+            var sameKha = applied(seen, fleet).orElseThrow().build().equals(Build.current());
+            if (sameKha || !exists || !isUsual(path, what, fleet)) {
+                var keep = exists && path.contains("/systemd/")
+                        ? "keep settings of your own in a drop-in with another name, and "
+                        : "";
+                all.add(new Drift(path, Drift.Kind.EDITED, what, Help.of(keep, LostFiles.APPLY)));
+            }
+        });
         return all;
+    }
+
+    /** Whether most hosts with a file differ in the same line, as when another version of kha wrote it. */
+    private boolean isUsual(String path, String difference, Fleet fleet) {
+        var counts = FleetCache.get(
+                fleet, List.of(OwnFiles.class, path), () -> fleet.answering(DriftCheck.checked(fleet.cluster())).stream()
+                        .map(fleet::seen)
+                        .filter(seen -> Known.orElse(() -> !seen.text(path).isEmpty(), false))
+                        .map(seen -> differences(seen, fleet).getOrDefault(path, ""))
+                        .collect(Collectors.groupingBy(it -> it, Collectors.counting())));
+        return 2 * counts.getOrDefault(difference, 0L)
+                > counts.values().stream().mapToLong(it -> it).sum();
     }
 
     private static Map<String, String> ofBinaries(Seen seen, Fleet fleet) {

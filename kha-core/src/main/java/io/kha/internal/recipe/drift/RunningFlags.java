@@ -6,6 +6,7 @@ import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.Patches;
 import io.kha.internal.util.Lists;
@@ -57,8 +58,8 @@ final class RunningFlags implements Comparison {
                         Drift.Kind.BROKEN,
                         "is not a valid pod manifest",
                         seen.text(path).contains(EncryptionConfig.FLAG)
-                                ? "correct it"
-                                : "correct it; or delete it and " + LostFiles.APPLY + " without any edits by hand"))
+                                ? Help.of("correct it")
+: Help.of("correct it", LostFiles.orAnew(seen.host(), path), " without any edits by hand")))
                 : Optional.empty();
     }
 
@@ -79,7 +80,8 @@ final class RunningFlags implements Comparison {
                         Apiservers.manifest(pod).path(),
                         Drift.Kind.NOT_IN_FORCE,
                         "is not in effect: the running " + pod + " differs in " + Lists.few(flags),
-                        "move any copy of it out of that directory, and run `systemctl restart kubelet` on the host"));
+                        Help.manual("move any copy of it out of that directory, and run ")
+.and(Help.command(seen.host(), "systemctl restart kubelet"), " on the host")));
     }
 
     /** Only names, because values may be secret. The kubelet expands variables. */

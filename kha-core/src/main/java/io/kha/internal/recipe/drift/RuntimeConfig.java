@@ -4,7 +4,9 @@ import io.kha.internal.recipe.runtime.ContainerdFile;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -33,7 +35,7 @@ final class RuntimeConfig implements Comparison {
         }
         if (RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen)).orElse(null)
                 instanceof Decision.Refused it) {
-            return broken("does not suit a node: " + it.what(), it.remedy());
+            return broken("does not suit a node: " + it.what(), Reported.help(fleet, it));
         }
         if (ConfigsRewritten.podsUseSystemd(seen)
                 && RuntimeReady.kubeletAsksRuntime(seen, cluster)
@@ -41,7 +43,7 @@ final class RuntimeConfig implements Comparison {
                 && !RuntimeReady.cgroupDriver(seen, cluster).equals("systemd")) {
             return broken(
                     "lacks SystemdCgroup = true, with which the node's pods run",
-                    "put the earlier file back; or delete the file and " + LostFiles.APPLY);
+                    Help.of("put the earlier file back", LostFiles.orAnew(seen.host(), ContainerdConfig.PATH)));
         }
         var text = seen.text(ContainerdConfig.PATH);
         if (!text.startsWith("# Written by kha")
@@ -54,15 +56,15 @@ final class RuntimeConfig implements Comparison {
                 .filter(at -> !own.contains(lines.get(at)) && !lines.get(at).matches("\\s*(#.*|sandbox.*)?"))
                 .limit(1)
                 .mapToObj(at -> new Drift(
-                        ContainerdConfig.PATH,
-                        Drift.Kind.EDITED,
-                        "was edited in line " + (at + 1) + ". kha keeps the edit, but does not copy it to new nodes",
-                        "remove the file's first line to manage the file yourself; or move the edit into a file of "
-                                + ContainerdConfig.DROP_INS + " in system.files"))
+                    ContainerdConfig.PATH,
+                    Drift.Kind.EDITED,
+                    "was edited in line " + (at + 1) + ". kha keeps the edit, but does not copy it to new nodes",
+                    Help.of("remove the file's first line to manage the file yourself")
+                        .or("or move the edit into a file of " + ContainerdConfig.DROP_INS + " in system.files")))
                 .toList();
     }
 
-    private static List<Drift> broken(String what, String remedy) {
+    private static List<Drift> broken(String what, Help remedy) {
         return List.of(new Drift(ContainerdConfig.PATH, Drift.Kind.BROKEN, what, remedy));
     }
 }

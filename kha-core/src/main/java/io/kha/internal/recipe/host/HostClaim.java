@@ -2,6 +2,7 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostFiles;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -40,6 +41,7 @@ public final class HostClaim extends NamedStep {
                 OtherNetworks.READS,
                 Read.text(Notes.CLUSTER),
                 HostFiles.READ,
+                new Read.Unit(Names.KUBELET),
                 Roles.KUBELET,
                 Read.file(Roles.ADMIN.path())));
         reads.addAll(List.of(Read.file(Notes.RESET_BEGUN), Read.file(Notes.RESTORE_WIPING)));
@@ -72,6 +74,13 @@ public final class HostClaim extends NamedStep {
         if (other.isPresent()) {
             return other.get();
         }
+        if (Ownership.lacksState(seen)) {
+            return Decision.refused(
+                    seen.host().name(),
+                    "kha has set up this node, but " + Notes.CLUSTER + " is missing",
+                    "check whether a disk is not mounted, or another mount hides the directory: `findmnt --target /var/lib`"
+                            + "; if the disk is lost, reinstall the host");
+        }
         if (!mark.isFile()
                 && (seen.file(Roles.KUBELET.path()).exists()
                         || seen.file(Roles.ADMIN.path()).exists())) {
@@ -80,8 +89,11 @@ public final class HostClaim extends NamedStep {
                     "the host belongs to a Kubernetes cluster that kha did not build",
                     "use another host; or adopt that cluster, with the definition that "
                             + Remedy.ADOPT.in(fleet)
-                            + " generates; or, to destroy everything on this host, including etcd's data, run `kubeadm reset`"
-                            + (member ? " and remove etcd's data in " + data : ""));
+                            + " generates"
+                            + (seen.unit(Names.KUBELET).isActive()
+                                    ? ""
+                                    : "; or, to destroy everything on this host, including etcd's data, run `kubeadm reset`"
+                                            + (member ? " and remove etcd's data in " + data : "")));
         }
         if (member && foreign(seen, fleet, mark.isFile())) {
             return Decision.refused(

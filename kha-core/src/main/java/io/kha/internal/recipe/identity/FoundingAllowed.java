@@ -4,9 +4,11 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -35,6 +37,11 @@ public final class FoundingAllowed extends FixedReadsStep {
                 || !ControlPlane.allAnswer(fleet)) { // kubeadm/init refuses the latter
             return Decision.satisfied();
         }
+        if (fleet.cluster().masters().stream()
+                .map(fleet::seen)
+                .anyMatch(it -> !it.get(Ownership.CLAIM).exists() && it.get(Roles.KUBELET).exists())) {
+            return Decision.satisfied(); // that master may well have the cluster, and host/claim refuses it
+        }
         var nodes = Where.nodes(fleet.cluster()).stream()
                 .filter(host -> Ownership.hasName(host, fleet) && Roles.isNode(fleet.seen(host)))
                 .toList();
@@ -44,18 +51,18 @@ public final class FoundingAllowed extends FixedReadsStep {
         }
         var others =
                 nodes.stream().filter(host -> !Ownership.isOurs(host, fleet)).toList();
-        return Decision.refused(
+        var back = existing
+                ? Help.of("put your copy of " + PkiFiles.FOLDER
+                        + " on one master, and plan again: etcd still has the cluster")
+                : Help.of("bring the cluster back by ", Remedy.RESTORE, ", which keeps the pods running");
+        return Reported.refused(
+                fleet,
                 "new cluster",
                 "no master has the cluster any more, but these hosts are nodes of one: "
                         + (others.isEmpty() ? nodes : others) + ". An apply would create a new, empty cluster",
                 others.isEmpty()
-                        ? (existing
-                                        ? "put your copy of " + PkiFiles.FOLDER
-                                                + " on one master, and plan again: etcd still has the cluster"
-                                        : "bring the cluster back by " + Remedy.RESTORE.in(fleet)
-                                                + ", which keeps the pods running")
-                                + ". If nobody needs the cluster any more, " + Remedy.RESET.in(fleet)
-                                + " removes it from the hosts"
-                        : "first solve the problems that are listed for these hosts");
+                        ? back.orAfter(
+                                ". ", "If nobody needs the cluster any more, ", Remedy.RESET, " removes it from the hosts")
+                        : Help.of("first solve the problems that are listed for these hosts"));
     }
 }

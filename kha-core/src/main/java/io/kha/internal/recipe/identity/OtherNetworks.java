@@ -8,10 +8,13 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.KnownNetworks;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.Flanneld;
+import io.kha.internal.shell.Words;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -82,12 +85,10 @@ public final class OtherNetworks {
                                 && (ControlPlane.existing(fleet).isPresent()
                                         || seen.file(Notes.REBUILT).exists()))
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
-                        seen.host().name(),
-                        "the host has the CNI configuration of another network, which the runtime may use instead of "
+                : Optional.of(Reported.refused(fleet, seen.host().name(), "the host has the CNI configuration of another network, which the runtime may use instead of "
                                 + own + ", so pods would not start: " + String.join(", ", others),
-                        "use another host; or, if nobody needs that network, run `rm " + String.join(" ", others)
-                                + "`"));
+                        Help.of("use another host").or("or, if nobody needs that network, run ",
+Help.command(seen.host(), "rm " + Words.quote(others)).as("`rm " + String.join(" ", others) + "`"))));
     }
 
     /** A network that the masters run, if nothing shows that it is the definition's. */
@@ -121,13 +122,14 @@ public final class OtherNetworks {
         var all = ofMasters(fleet).stream().map(OtherNetworks::network).toList();
         return (wanted.isEmpty() ? all.stream().allMatch(BRIDGE::equals) : Collections.disjoint(wanted, all))
                 ? Optional.of(
-                        Decision.refused(
-                                seen.host().name(),
-                                "the cluster runs the network " + running.get(0)
+                        Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "the cluster runs the network " + running.get(0)
                                         + ", and the definition has another, so pods would lose their network",
-                                "keep the running network in the definition; or rebuild the cluster after "
-                                        + Remedy.RESET_CLUSTER.in(fleet)
-                                        + "; to migrate as the new CNI plugin's manual describes, define the network as none, and name its add-ons in addons.keep"))
+                    Help.of("keep the running network in the definition")
+                        .or("or rebuild the cluster after ", Remedy.RESET_CLUSTER)
+                        .or("to migrate as the new CNI plugin's manual describes, define the network as none, and name its add-ons in addons.keep")))
                 : Optional.empty();
     }
 

@@ -9,14 +9,17 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,6 +69,13 @@ public final class Ownership {
     /** Whether a cluster of another name is known to have claimed a host. */
     public static boolean hasOtherName(Host host, Fleet fleet) {
         return Known.orElse(() -> !fleet.seen(host).text(CLAIM.path()).isBlank() && !hasName(host, fleet), false);
+    }
+
+    /** Whether kha has made a host a node, and its state in {@code /var/lib} is missing, as beneath another mount. */
+    public static boolean lacksState(Seen seen) {
+        return !seen.get(CLAIM).exists()
+                && seen.get(Roles.KUBELET).exists()
+                && !HostsFile.addresses(seen.text(Names.ETC_HOSTS)).isEmpty();
     }
 
     /** Whether a host answers and belongs to the cluster. A host that was reset may belong to another by now. */
@@ -159,13 +169,15 @@ public final class Ownership {
         var unknown = undefined(others);
         return unknown.isEmpty() || (!strictly && unknown.size() < others.size())
                 ? Optional.empty()
-                : Optional.of(new Decision.Refused(
-                        masters.get(0).name(),
-                        "of the definition's masters, only " + masters
+                : Optional.of(Reported.refused(
+                    planned,
+                    masters.get(0).name(),
+                    "of the definition's masters, only " + masters
                                 + " belong to a cluster, and that cluster has hosts which the definition lacks: "
                                 + String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
-                        "if the definition is out of date, take the host out of it. If this is the cluster that you mean, add those hosts to the definition, or name them in "
-                                + Remedy.LEAVING.in(cluster)));
+                    Help.of("if the definition is out of date, take the host out of it")
+                        .orAfter(". ", "If this is the cluster that you mean, add those hosts to the definition")
+                        .orAfter(", ", "or name them in ", Remedy.LEAVING)));
     }
 
     /** The addresses of the hosts that the last definition of a host's cluster had. A worker among many knows only some. */
@@ -232,15 +244,16 @@ public final class Ownership {
                         () -> !of(host).differsFrom(ours)
                                 ? Optional.empty()
                                 : Optional.of(
-                                        new Decision.Refused(
-                                                host.name(),
-                                                "the host belongs to another cluster named " + cluster.name() + " ("
+                                        Reported.refused(
+                    planned,
+                    host.name(),
+                    "the host belongs to another cluster named " + cluster.name() + " ("
                                                         + of(host) + ") than the masters (" + ours + ")",
-                                                isLeftOver(host)
-                                                        ? "that cluster has no master any more. To reset the host, name it in "
-                                                                + Remedy.LEAVING.in(cluster)
-                                                                + ". Afterwards it can join this cluster"
-                                                        : "the definition may be out of date: take the host out of it. To give the host to this cluster, first remove it from the other one, with that cluster's definition; if that cluster no longer exists, reinstall the host")));
+                    isLeftOver(host)
+? Help.of("that cluster has no master any more. To reset the host, name it in ", Remedy.LEAVING.on(host), ". Afterwards it can join this cluster")
+: Help.of("the definition may be out of date: take the host out of it")
+                        .orAfter(". ", "To give the host to this cluster, first remove it from the other one, with that cluster's definition")
+                        .or("if that cluster no longer exists, reinstall the host"))));
     }
 
     private Optional<Decision.Refused> undescribed(Host host) {
@@ -266,12 +279,14 @@ public final class Ownership {
         }
         return unknown.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Decision.Refused(
-                        host.name(),
-                        what + " with hosts that the definition lacks: " + String.join(", ", unknown),
-                        "the definition may be out of date: use that cluster's own definition, or take the host out of this one. If those hosts are gone for good, restore a backup; "
-                                + Remedy.RESET_CLUSTER.in(cluster) + " resets this host only if those hosts are in "
-                                + Remedy.LEAVING.in(cluster)));
+                : Optional.of(Reported.refused(
+                    planned,
+                    host.name(),
+                    what + " with hosts that the definition lacks: " + String.join(", ", unknown),
+                    Help.of("the definition may be out of date: use that cluster's own definition")
+                        .orAfter(", ", "or take the host out of this one")
+                        .orAfter(". ", "If those hosts are gone for good, restore a backup")
+                        .or(Remedy.RESET_CLUSTER.mention(), " resets this host only if those hosts are in ", Remedy.LEAVING.mention())));
     }
 
     /** Fails unless the masters say which cluster is meant, so that nobody gets the keys of another. */
@@ -279,7 +294,7 @@ public final class Ownership {
         var ownership = new Ownership(fleet);
         Known.orEmpty(() -> ownership.mixedMasters().or(() -> ownership.reusedMasters(false)))
                 .ifPresent(why -> {
-                    throw ErrorCode.OTHER_CLUSTER.exception(why.what() + ": " + why.remedy());
+                    throw Reported.help(fleet, why).exception(ErrorCode.OTHER_CLUSTER, fleet.cluster().wording(), why.what());
                 });
     }
 
@@ -318,10 +333,12 @@ public final class Ownership {
     public Optional<Problem> leftRunning() {
         return Known.orEmpty(() -> masters().stream().findFirst().map(master -> undefined(known(master))))
                 .filter(unknown -> !unknown.isEmpty())
-                .map(unknown -> Problem.warning(
-                        cluster.name(),
-                        "the cluster has hosts that the definition lacks, and they keep running: "
+                .map(unknown -> Reported.warning(
+                    planned,
+                    cluster.name(),
+                    "the cluster has hosts that the definition lacks, and they keep running: "
                                 + String.join(", ", unknown),
-                        "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster)));
+                    Help.of("add them to the definition")
+                        .orAfter(", ", "or name them in ", Remedy.LEAVING)));
     }
 }

@@ -55,9 +55,11 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
                 EndpointReached.isForeignProxy(cluster) ? List.of(EndpointReached.connecting(cluster)) : List.of());
     }
 
-    /** Whether a host is a node that no cluster of kha's has claimed. */
+    /** Whether a host is a node that no cluster of kha's has claimed. One without the kubelet's directory may only lack a disk. */
     static boolean isDue(Seen seen) {
-        return !seen.get(Ownership.CLAIM).exists() && seen.get(Roles.KUBELET).exists();
+        return !seen.get(Ownership.CLAIM).exists()
+                && seen.get(Roles.KUBELET).exists()
+                && (!Ownership.lacksState(seen) || seen.get(NodeFiles.KUBELET).exists());
     }
 
     private static List<NodeFiles> files(List<Host> hosts, Fleet fleet) {

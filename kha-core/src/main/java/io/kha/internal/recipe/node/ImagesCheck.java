@@ -5,6 +5,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -41,9 +42,10 @@ public final class ImagesCheck extends NamedCheck {
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(warning(
-                        seen.host().name(),
-                        "container images that kha loaded from image archives are missing on this host, so their pods start only if a registry has them: "
+                    fleet,
+                    seen.host().name(),
+                    "container images that kha loaded from image archives are missing on this host, so their pods start only if a registry has them: "
                                 + String.join(", ", missing),
-                        "apply a plan, which loads them again"));
+                    Remedy.APPLY.as("apply a plan, which loads them again")));
     }
 }

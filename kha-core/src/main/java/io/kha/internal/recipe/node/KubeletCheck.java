@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.host.Swap;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
@@ -48,9 +49,10 @@ public final class KubeletCheck extends NamedCheck {
             if (Swap.hinders(fleet.cluster(), node)
                     && seen.get(Swap.ACTIVE).out().lines().count() > 1) {
                 settings.add(error(
-                        node.name(),
-                        "swap is on, so the kubelet does not start",
-                        "apply a plan, which turns swap off"));
+                    fleet,
+                    node.name(),
+                    "swap is on, so the kubelet does not start",
+                    Remedy.APPLY.as("apply a plan, which turns swap off")));
             }
             KubeletDriver.other(seen, fleet.cluster())
                     .ifPresent(own -> settings.add(driver(seen, own, fleet.cluster())));

@@ -8,8 +8,10 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -45,12 +47,10 @@ public final class KubeletFlags extends FixedReadsStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var own = seen.get(VersionSkew.HOST_NAME).toLowerCase(Locale.ROOT);
         if (!own.equals(seen.host().name())) {
-            return Decision.refused(
-                    seen.host().name(),
-                    "the host name is " + own + ", and kubeadm "
+            return Reported.refused(fleet, seen.host().name(), "the host name is " + own + ", and kubeadm "
                             + fleet.cluster().kubernetes() + " names nodes after their hosts",
-                    "run `hostnamectl set-hostname " + seen.host()
-                            + "` on the host, or use that name in the definition");
+                    Help.of("run ", Help.command(seen.host(), "hostnamectl set-hostname " + seen.host()), " on the host")
+.orAfter(", ", "or use that name in the definition"));
         }
         var driver = RuntimeReady.cgroupDriver(seen, fleet.cluster());
         var text = KubeletUnit.flags(fleet.cluster(), seen.host(), driver);

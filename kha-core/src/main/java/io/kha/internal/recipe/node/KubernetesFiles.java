@@ -9,11 +9,13 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.userfiles.ProgramFolder;
 import io.kha.step.Decision;
@@ -117,12 +119,13 @@ public final class KubernetesFiles extends NamedStep {
         if (wantsCrictl(fleet.cluster(), fleet.inventory())
                 && (!Roles.isNode(seen) || Pending.moveToContainerd(seen, fleet.cluster()))
                 && seen.get(CRICTL).exit() == CommandAnswer.NO_PROGRAM) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "the host has no crictl, which kubeadm " + fleet.cluster().kubernetes() + " needs, and "
                             + fleet.cluster().programs() + " has none to send",
-                    "install crictl on the host (Debian's package cri-tools), or let kha send it: "
-                            + Remedy.PROGRAMS_FOLDER.in(fleet) + " with a directory that has crictl next to kubeadm");
+                    Help.of("install crictl on the host (Debian's package cri-tools)")
+                        .orAfter(", ", "or let kha send it: ", Remedy.PROGRAMS_FOLDER, " with a directory that has crictl next to kubeadm"));
         }
         var ops = new ArrayList<Op>();
         places(fleet.inventory()).forEach((name, path) -> {

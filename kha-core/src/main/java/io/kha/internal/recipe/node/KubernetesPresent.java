@@ -6,8 +6,10 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -72,27 +74,30 @@ public final class KubernetesPresent extends NamedStep {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
-        var sources = Remedy.PROGRAMS_FOLDER.in(fleet)
-                + (Artifacts.existFor(cluster.kubernetes()) ? " or " + Remedy.PROGRAMS_APT.in(fleet) : "");
+        var sources = Help.of(Remedy.PROGRAMS_FOLDER)
+.orAfter(" ", Help.of("or ", Remedy.PROGRAMS_APT).when(Artifacts.existFor(cluster.kubernetes())));
         for (var read : List.of(KUBEADM, KUBELET)) {
             var answer = seen.get(read);
             if (answer.ok() && fits(read, version(answer), cluster.kubernetes())) {
                 continue;
             }
             if (answer.ok() && Roles.isNode(seen)) {
-                return Decision.refused(
-                        seen.host().name(),
-                        "the node has Kubernetes " + version(answer) + ", not " + cluster.kubernetes(),
-                        "define the version that the nodes have; for an upgrade, let kha install the binaries: "
-                                + sources);
+                return Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "the node has Kubernetes " + version(answer) + ", not " + cluster.kubernetes(),
+                    Help.of("define the version that the nodes have")
+                        .or("for an upgrade, let kha install the binaries: ", sources));
             }
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     read.argv().get(0)
                             + (answer.ok() ? " is " + answer.out().strip() : " is not installed")
                             + ", but the definition needs v" + cluster.kubernetes()
                             + (answer.ok() ? rule(read, version(answer), cluster.kubernetes()) : ""),
-                    "install this version, or let kha do it: " + sources);
+                    Help.of("install this version")
+                        .orAfter(", ", "or let kha do it: ", sources));
         }
         var unit = seen.get(UNIT);
         return unit.enabled().equals("disabled") || NeededOps.masked(unit)

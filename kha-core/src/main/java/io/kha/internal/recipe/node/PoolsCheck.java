@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
@@ -67,7 +68,11 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
                                 marks.surplus().stream()
                                         .map(mark ->
                                                 "the node has " + mark + ", which the definition does not give it"))
-                        .forEach(what -> findings.add(error(host.name(), what, "apply the definition")));
+                        .forEach(what -> findings.add(error(
+                    fleet,
+                    host.name(),
+                    what,
+                    Remedy.APPLY.as("apply the definition"))));
             }
         }
         asked(fleet).forEach(host -> fields(host, fleet, findings));
@@ -96,10 +101,12 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
         if (!other.isEmpty()) {
             findings.add(
                     error(
-                            host.name(),
-                            "the kubelet does not run with these fields of the " + pool + ": "
+                    fleet,
+                    host.name(),
+                    "the kubelet does not run with these fields of the " + pool + ": "
                                     + String.join(", ", other),
-                            "apply the definition; if the plan has no changes, check the fields' spelling, and look for flags in the host's /etc/default/kubelet or /etc/sysconfig/kubelet, which override fields"));
+                    Remedy.APPLY.as("apply the definition")
+                        .or("if the plan has no changes, check the fields' spelling, and look for flags in the host's /etc/default/kubelet or /etc/sysconfig/kubelet, which override fields")));
         }
     }
 

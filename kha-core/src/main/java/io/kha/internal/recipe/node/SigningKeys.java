@@ -15,8 +15,10 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.RepositoriesPlaced;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Reported;
 import io.kha.internal.userfiles.ArmouredKey;
 import io.kha.internal.userfiles.KeyExpiry;
 import io.kha.internal.util.Lists;
@@ -145,11 +147,12 @@ public final class SigningKeys extends NamedCheck {
                 .orElseGet(() -> given(fleet))
                 .filter(key ->
                         !key.end().isAfter(fleet.now()) && Distribution.of(seen).refusesExpiredKeys())
-                .map(key -> Decision.refused(
-                        seen.host().name(),
-                        key.what(fleet.now()) + ", so the Kubernetes packages that the host needs cannot be verified",
-                        key.remedy() + "; if there is no renewed key yet, install from "
-                                + Remedy.PROGRAMS_ARCHIVE.in(fleet)));
+                .map(key -> Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    key.what(fleet.now()) + ", so the Kubernetes packages that the host needs cannot be verified",
+                    Help.of(key.remedy())
+                        .or("if there is no renewed key yet, install from ", Remedy.PROGRAMS_ARCHIVE)));
     }
 
     /** The keys that the host's administrator has put there for repositories of the definition. */

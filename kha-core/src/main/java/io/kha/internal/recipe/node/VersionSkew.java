@@ -12,7 +12,9 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.step.Decision;
@@ -49,10 +51,10 @@ public final class VersionSkew {
         }
         var to = plan.fleet().cluster().kubernetes();
         return Known.orEmpty(() -> running(plan.fleet())).filter(has -> has.compareTo(to) > 0).stream()
-                .map(has -> Problem.warning(
+                .map(has -> Reported.warning(plan.fleet(),
                         "kubernetes",
                         "this plan is a downgrade: the cluster runs " + has + ", and the definition has " + to,
-                        "if you do not want that, define " + has + ". Your copy of the definition may be outdated"))
+                        Remedy.SET_VERSION.of(has).as("if you do not want that, define " + has + ". Your copy of the definition may be outdated")))
                 .toList();
     }
 
@@ -81,33 +83,39 @@ public final class VersionSkew {
         var from = Version.parse(has);
         var what = "the node has Kubernetes " + from + ", not " + to;
         if (from.minor() > to.minor()) {
-            return Optional.of(Decision.refused(
+            return Optional.of(Reported.refused(
+                    fleet,
                     name,
                     what + ", and kha cannot downgrade it",
                     !cluster.masters().contains(seen.host())
                                     && running(fleet)
                                             .filter(it -> it.minor() < from.minor())
                                             .isPresent()
-                            ? "the masters were rolled back without this worker, so let it join again after "
-                                    + Remedy.RESET_HOSTS.in(fleet)
-                            : "define " + from + " or a later version, as in " + Remedy.SET_VERSION.in(cluster, from)
-                                    + "; the only way to downgrade to an earlier minor version is to restore a backup or snapshot from that time: "
-                                    + Remedy.RESTORE.in(fleet) + ". " + Remedy.SNAPSHOTS.in(fleet)
-                                    + " lists the snapshots"));
+                            ? Help.of(
+                                    "the masters were rolled back without this worker, so let it join again after ",
+                                    Remedy.RESET_HOSTS.on(name))
+                            : Help.of("define " + from + " or a later version, as in ", Remedy.SET_VERSION.of(from))
+                                    .or(
+                                            "the only way to downgrade to an earlier minor version is to restore a backup or snapshot from that time: ",
+                                            Remedy.RESTORE)
+                                    .and(". ", Remedy.SNAPSHOTS.mention(), " lists the snapshots")));
         }
         if (!new Release(from).isMaintained()) {
             return Optional.of(Decision.refused(name, what, "define " + from + ". kha upgrades clusters from 1.15 on"));
         }
         if (from.minor() < (cluster.masters().contains(seen.host()) ? to.minor() - 1 : KubeletSkew.oldest(to))) {
-            return Optional.of(Decision.refused(
+            return Optional.of(Reported.refused(
+                    fleet,
                     name,
                     what,
                     WorkersBehind.remedy(seen.host(), from, fleet)
-                            .orElse("upgrade to 1." + (from.minor() + 1)
-                                    + " first, because Kubernetes cannot skip a minor version"
-                                    + (Artifacts.followVersion(cluster, from)
-                                            ? ". To go through the versions between, " + Remedy.STAGES.in(fleet)
-                                            : ""))));
+                            .orElse(Help.set("kubernetes")
+                                    .as("upgrade to 1." + (from.minor() + 1)
+                                            + " first, because Kubernetes cannot skip a minor version")
+                                    .orAfter(
+                                            ". ",
+                                            Help.of("To go through the versions between, ", Remedy.STAGES)
+                                                    .when(Artifacts.followVersion(cluster, from))))));
         }
         if (cluster.holdsVersion(seen.host())) { // its configuration follows the cluster's, and loses the cgroup driver
             return Release.of(cluster).runtimeTellsDriver() ? RuntimeCheck.version(seen, cluster) : Optional.empty();

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Symptom;
@@ -57,13 +58,13 @@ public final class VersionsCheck extends NamedCheck {
     }
 
     /** How an apply is made. None goes back to an earlier minor version. */
-    public static String remedy(Fleet fleet) {
+    public static Help remedy(Fleet fleet) {
         var version = running(fleet).values().stream()
                 .max(Comparator.naturalOrder())
                 .filter(newest -> newest.minor() > fleet.cluster().kubernetes().minor());
-        var apply = Remedy.APPLY.applied(fleet.cluster());
-        return version.map(newest -> "set " + Remedy.SET_VERSION.in(fleet, newest) + ", and " + apply
-                        + " (if this definition is an old copy, the cluster's history has the current one)")
+        var apply = Remedy.APPLY.run();
+        return version.map(newest -> Help.of("set ", Remedy.SET_VERSION.of(newest), ", and ", apply)
+.and(" (if this definition is an old copy, the cluster's history has the current one)"))
                 .orElse(apply);
     }
 
@@ -72,7 +73,7 @@ public final class VersionsCheck extends NamedCheck {
         var wanted = fleet.cluster().kubernetes();
         return Symptom.differences(running(fleet).entrySet().stream()
                 .filter(has -> !has.getValue().equals(wanted))
-                .map(has -> error(
+                .map(has -> error(fleet,
                         has.getKey().name(),
                         "the control plane has Kubernetes " + has.getValue() + ", but the definition has " + wanted,
                         remedy(fleet)))

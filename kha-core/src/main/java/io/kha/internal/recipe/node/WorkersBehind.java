@@ -8,7 +8,9 @@ import io.kha.Wording;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import java.util.ArrayList;
@@ -44,15 +46,15 @@ public final class WorkersBehind {
                 if (minor(has)
                         .filter(minor -> minor < KubeletSkew.oldest(cluster.kubernetes()))
                         .isPresent()) {
-                    warnings.add(Problem.warning(
+                    warnings.add(Reported.warning(fleet,
                             worker.name(),
                             "the worker has Kubernetes " + has + ", so after the upgrade to " + cluster.kubernetes()
                                     + " it is too far behind to be upgraded"
                                     + (cluster.binaries().isEmpty()
                                             ? ", and kubeadm refuses to begin while its node exists"
                                             : ""),
-                            "bring it back and up to date before this upgrade; or run `kubectl delete node "
-                                    + worker.name() + "` and, when it is back, " + rejoin(worker, cluster)));
+                            Help.of("bring it back and up to date before this upgrade")
+.or(Help.manual("or run `kubectl delete node " + worker + "` and, when it is back, "), rejoin(worker, cluster))));
                 }
             }
             return warnings;
@@ -62,20 +64,20 @@ public final class WorkersBehind {
     }
 
     /** The way for a worker that is too old for the definition's version; empty if it is the same as for the masters. */
-    static Optional<String> remedy(Host host, Version has, Fleet fleet) {
+    static Optional<Help> remedy(Host host, Version has, Fleet fleet) {
         var cluster = fleet.cluster();
         var running = VersionSkew.running(fleet).orElse(has);
         if (!cluster.workers().contains(host)) {
             return Optional.empty();
         }
         if (has.minor() < KubeletSkew.oldest(running)) {
-            return Optional.of("the worker has missed an upgrade, and is too far behind to catch up. To join it again, "
-                    + rejoin(host, cluster));
+            return Optional.of(Help.of("the worker has missed an upgrade, and is too far behind to catch up. To join it again, ",
+rejoin(host, cluster)));
         }
         if (cluster.holdsVersion(host)) {
-            return Optional.of(release(cluster));
+            return Optional.of(Help.of(release(cluster)));
         }
-        return Optional.of("apply the definition with " + running + " first, which brings the worker up to date")
+        return Optional.of(Remedy.SET_VERSION.of(running).as("apply the definition with " + running + " first, which brings the worker up to date"))
                 .filter(any -> has.minor() < running.minor());
     }
 
@@ -86,12 +88,16 @@ public final class WorkersBehind {
                 + Remedy.HOLD.in(cluster) + ", or define an earlier version";
     }
 
-    private static String rejoin(Host worker, Cluster cluster) {
+    private static Help rejoin(Host worker, Cluster cluster) {
         return cluster.etcdMembers().contains(worker)
-                ? "apply a definition that has the host only in " + Remedy.LEAVING.in(cluster)
-                        + ", which drains and resets it, and then this one"
-                : (cluster.wording() == Wording.JAVA ? "apply " : "run ") + Remedy.RESET_HOST.in(cluster, worker)
-                        + ", which drains and resets it, and then a new plan, which joins it again";
+                ? Help.of(
+                        "apply a definition that has the host only in ",
+                        Remedy.LEAVING.on(worker),
+                        ", which drains and resets it, and then this one")
+                : Help.of(
+                        cluster.wording() == Wording.JAVA ? "apply " : "run ",
+                        Remedy.RESET_HOST.of(worker),
+                        Remedy.APPLY.as(", which drains and resets it, and then a new plan, which joins it again"));
     }
 
     private static Optional<Integer> minor(String version) {

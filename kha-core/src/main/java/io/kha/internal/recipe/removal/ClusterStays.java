@@ -5,10 +5,13 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -36,13 +39,15 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                         && ControlPlane.existingEtcd(fleet).isPresent())) {
             return Decision.satisfied();
         }
-        return Decision.refused(
+        return Reported.refused(fleet,
                 "leaving",
                 "no host that stays has "
                         + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
                         + ", so removing " + holding + " would destroy the cluster",
-                "add the new hosts first, and let the old ones leave in a second apply; for a new cluster, "
-                        + Remedy.FORGET.in(fleet, holding));
+                ControlPlane.allAnswer(fleet)
+                        ? Help.of("add the new hosts first, and let the old ones leave in a second apply")
+                                .or("for a new cluster, ", Remedy.FORGET.of(holding))
+                        : Repairs.backOrForgotten(fleet.cluster().masters(), fleet));
     }
 
     /** Where no host that stays tells which cluster is meant, any host of its name may have it. */

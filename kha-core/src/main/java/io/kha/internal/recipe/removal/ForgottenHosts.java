@@ -15,9 +15,11 @@ import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -139,12 +141,13 @@ final class ForgottenHosts {
         }
         return parts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Problem.error(
-                        cluster.name(),
-                        "the apply would cut off hosts that are not in the definition, but "
+                : Optional.of(Reported.error(
+                    fleet,
+                    cluster.name(),
+                    "the apply would cut off hosts that are not in the definition, but "
                                 + String.join("; or ", parts),
-                        "put them back into the definition; or to remove them from the cluster, dead or alive, name them in "
-                                + Remedy.LEAVING.in(cluster)));
+                    Help.of("put them back into the definition")
+                        .or("or to remove them from the cluster, dead or alive, name them in ", Remedy.LEAVING)));
     }
 
     /** Earlier releases have forgotten the subnets of such nodes, so a new node could get one of them. */

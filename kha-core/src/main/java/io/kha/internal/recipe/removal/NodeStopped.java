@@ -3,6 +3,7 @@ package io.kha.internal.recipe.removal;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
+import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
@@ -19,8 +20,11 @@ import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.NginxConfig;
 import io.kha.internal.step.EvictingStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
@@ -56,6 +60,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                         Roles.KUBELET,
                         Read.file(Notes.ETCD_FORMED),
                         new Read.Unit(Names.KUBELET)),
+                Balancer.onEveryNode(scope.cluster()) ? List.of(Read.text(NginxConfig.ALL)) : List.of(),
                 KubeletExpired.READS);
     }
 
@@ -69,11 +74,11 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         if (!cluster.leaving().contains(host)
                 && (cluster.etcdMembers().contains(host)
                         || seen.file(Notes.ETCD_FORMED).exists())) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     host.name(),
                     "the host is an etcd member, so it cannot be reset by itself",
-                    "take the host out of the definition and name it in " + Remedy.LEAVING.in(fleet)
-                            + ", which keeps etcd's quorum");
+                    Help.of("take the host out of the definition and name it in ", Remedy.LEAVING.on(host), ", which keeps etcd's quorum"));
         }
         if (stepId == StepId.RESET_DRAINED && !fleet.answers(Fleet.API)) {
             return Decision.satisfied(); // nothing can be drained, and the reset stops the kubelet itself
@@ -90,15 +95,20 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         return DrainGates.decision("the kubelet is on", ops, cluster);
     }
 
-    /** Whether a host that is reset cannot reach the API, as through a proxy that knows only former masters. */
+    /** Whether a host cannot reach the API, as through a proxy that knows only former masters. */
     private boolean isCutOff(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
+        if (stepId != StepId.RESET_DRAINED) {
+            // An apply may bring the API back, but it does not update the proxy of a leaving host.
+            var known = NginxConfig.masters(Balancer.onEveryNode(cluster) ? seen.text(NginxConfig.ALL) : "");
+            return !known.isEmpty()
+                    && fleet.answering(cluster.masters()).stream().map(Host::address).noneMatch(known::contains);
+        }
         var ask = Apiservers.get(
                 Roles.KUBELET.path(),
                 "https://" + cluster.endpoint().hostPort(),
                 Release.of(cluster).previous().readiness());
-        return stepId == StepId.RESET_DRAINED
-                && !seen.get(Read.passing(ask.toArray(String[]::new))).ok();
+        return !seen.get(Read.passing(ask.toArray(String[]::new))).ok();
     }
 
     /** Whether the node is drained. Otherwise its pods are deleted with the node. */

@@ -10,7 +10,9 @@ import io.kha.Problem;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -44,11 +46,11 @@ public final class ResetRecipe {
 
     /** Warns of what a reset of hosts cannot do without the API. */
     public static Optional<Problem> withoutApi(Fleet fleet) {
-        return Optional.of(Problem.warning(
-                        "reset",
-                        "the Kubernetes API does not answer, so the hosts are not drained, and their Nodes stay",
-                        "if a host is not to join again, name it in " + Remedy.LEAVING.in(fleet)
-                                + " when the API is back"))
+        return Optional.of(Reported.warning(
+                    fleet,
+                    "reset",
+                    "the Kubernetes API does not answer, so the hosts are not drained, and their Nodes stay",
+                    Help.of("if a host is not to join again, name it in ", Remedy.LEAVING, " when the API is back")))
                 .filter(any -> !fleet.answers(Fleet.API));
     }
 

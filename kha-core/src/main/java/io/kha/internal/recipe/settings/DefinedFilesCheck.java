@@ -9,6 +9,7 @@ import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitFiles;
@@ -63,25 +64,31 @@ public final class DefinedFilesCheck extends NamedCheck {
             var seen = fleet.seen(host);
             DefinedFiles.of(host, cluster).forEach((path, file) -> {
                 if (!DefinedFiles.has(seen, path, file)) {
-                    findings.add(error(host.name(), path + difference(seen, path, file), "apply the definition"));
+                    findings.add(error(
+                    fleet,
+                    host.name(),
+                    path + difference(seen, path, file),
+                    Remedy.APPLY.as("apply the definition")));
                 }
             });
             if (cluster.masters().contains(host)) {
                 ControlPlaneFiles.PROGRAMS.stream()
                         .filter(program -> !hasItsFiles(program, seen, cluster))
                         .forEach(program -> findings.add(error(
-                                host.name(),
-                                UnitProgram.valueOf(program.name())
+                    fleet,
+                    host.name(),
+                    UnitProgram.valueOf(program.name())
                                         + " is not started with the definition's configuration files and the flags that point to them",
-                                "apply the definition; if the plan has no changes, revert the manual edits in "
-                                        + start(program, cluster).path())));
+                    Remedy.APPLY.as("apply the definition")
+                        .or("if the plan has no changes, revert the manual edits in " + start(program, cluster).path()))));
                 Patches.TARGETS.stream()
                         .filter(pod -> Patches.differ(
                                 seen.text(Apiservers.manifest(pod).path()), cluster, pod))
                         .forEach(pod -> findings.add(error(
-                                host.name(),
-                                "the manifest of " + pod + " was not written with the definition's patches",
-                                "apply the definition")));
+                    fleet,
+                    host.name(),
+                    "the manifest of " + pod + " was not written with the definition's patches",
+                    Remedy.APPLY.as("apply the definition"))));
             }
         }
         return Symptom.differences(findings);

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.SettingGroup;
@@ -103,13 +104,11 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 .forEach(dead -> others.remove(dead.name()));
         return others.isEmpty()
                 ? Decision.satisfied()
-                : refused(
-                        WOULD_FAIL
-                                + "on these nodes, which are neither masters nor workers of the definition and so get no serving certificate: "
+                : Reported.refused(fleet, KubeletServing.SETTING,
+WOULD_FAIL + "on these nodes, which are neither masters nor workers of the definition and so get no serving certificate: "
                                 + String.join(", ", others.keySet()),
-                        "remove these nodes first: by an apply that has them in " + Remedy.LEAVING.in(fleet)
-                                + ", or by `kubectl drain`, `kubeadm reset` and `kubectl delete node`."
-                                + " They can come back as workers of the definition");
+                        Help.of("remove these nodes first: by an apply that has them in ", Remedy.LEAVING.on(others.keySet()),
+". They can come back as workers of the definition"));
     }
 
     /** Where apiservers ask a node's kubelet. */

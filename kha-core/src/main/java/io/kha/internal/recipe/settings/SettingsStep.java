@@ -9,6 +9,7 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
@@ -16,6 +17,7 @@ import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
@@ -33,15 +35,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Puts changed groups of settings in force on a node of kubeadm, and notes them there. */
 public abstract class SettingsStep extends NamedStep implements MaintenanceStep {
     private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
-    private static final Pattern LASTING = Pattern.compile(
-            "--(service-cluster-ip-range|cluster-cidr|cluster-domain|hostname-override|advertise-address|etcd-prefix)\\b|\\bclusterDomain\\b");
+
     private final List<SettingGroup> groups;
 
     SettingsStep(StepId id, String title, SettingGroup... groups) {
@@ -118,9 +118,8 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         }
         var due = List.copyOf(reasons.keySet());
         var reason = "changes of " + String.join(", ", reasons.values());
-        var lasting = LASTING.matcher(reason)
-                .results()
-                .map(MatchResult::group)
+        var lasting = due.stream()
+                .flatMap(group -> FixedSettings.changed(group, seen, fleet))
                 .distinct()
                 .toList();
         if (!lasting.isEmpty()) {
@@ -134,16 +133,15 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         if (Pending.upgrade(now) && !Pending.hasBegun(now)) { // once it has begun, a setting may be what lets it end
             var lost = due.contains(SettingGroup.KUBELET)
                     && now.seen(seen.host()).text(NodeFiles.KUBELET_PATH).trim().isEmpty();
-            return Decision.refused(
-                    "kubernetes",
+            return Reported.refused(fleet, "kubernetes",
                     lost
                             ? "an upgrade cannot begin while " + seen.host().name() + " lacks " + NodeFiles.KUBELET_PATH
                             : "the definition changes the Kubernetes version together with " + reason,
-                    "apply the " + (lost ? "repair" : "settings") + " and the version one after the other"
-                            + VersionSkew.running(now)
-                                    .map(running -> ", first with " + Remedy.SET_VERSION.in(fleet, running))
-                                    .orElse("")
-                            + (lost ? "" : ", or first with the former settings"));
+                    Help.of("apply the " + (lost ? "repair" : "settings") + " and the version one after the other")
+                            .and(VersionSkew.running(now)
+                                    .map(running -> Help.of(", first with ", Remedy.SET_VERSION.of(running)))
+                                    .orElse(Help.NONE))
+                            .orAfter(", ", lost ? "" : "or first with the former settings"));
         }
         // A kubelet's flags are in none of the ConfigMaps that the masters share.
         if (!ControlPlane.allAnswer(fleet) && !due.equals(List.of(SettingGroup.KUBELET_FLAGS))) {

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.adoption.Documents;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
@@ -15,7 +17,10 @@ import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** How far the repairs of hosts are. Their Nodes tell, because a host may be off or installed anew. */
 public final class Repairs {
@@ -39,7 +44,27 @@ public final class Repairs {
     /** Postpones work that cannot do without these hosts. */
     public static Decision postponement(String need, List<Host> away, Fleet fleet) {
         var cluster = fleet.cluster();
-        return Reported.postponed(fleet, need + ", but " + absence(away, cluster), wayBack(away, cluster));
+        var help = wayBack(away, cluster).and(formerVersion(PlannedFleet.advisory(fleet)));
+        return Reported.postponed(fleet, need + ", but " + absence(away, cluster), help);
+    }
+
+    /** Two stacked members cannot be upgraded without an outage, and a third joins only with the version in kubeadm's ConfigMap. */
+    private static Help formerVersion(Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (!cluster.etcd().isStacked()
+                || ControlPlane.allAnswer(fleet)
+                || !fleet.answers(Fleet.API)
+                || Apiservers.existing(fleet).size() != 2
+                || Pending.hasBegun(fleet)) {
+            return Help.NONE;
+        }
+        return Pending.manifestVersion(fleet.seen(Apiservers.existing(fleet).get(0)), cluster)
+                .filter(running -> Known.asked(() -> ApiLists.clusterConfiguration(fleet))
+                        .map(stored -> Documents.first(stored).path("kubernetesVersion").asText())
+                        .equals(Optional.of("v" + running)))
+                .map(running -> Help.of(
+                        ", go back to ", Remedy.SET_VERSION.of(running), " for that apply, and upgrade afterwards"))
+                .orElse(Help.NONE);
     }
 
     /** Says why kha cannot reach these hosts. */
@@ -62,10 +87,22 @@ public final class Repairs {
         return wayBack(away(hosts, fleet), fleet.cluster());
     }
 
-    /** The same while there is no cluster which they could leave. */
+    /** The same while no master that answers has a cluster which they could leave. Other hosts may show one. */
     public static Help backOrForgotten(List<Host> hosts, Fleet fleet) {
         var away = away(hosts, fleet);
-        return back(away, fleet.cluster()).or("if that cannot be done, ", Remedy.FORGET.of(away));
+        var cluster = fleet.cluster();
+        var survivors = having(Roles::isMaster, cluster.leaving(), fleet);
+        var edit = survivors.isEmpty() ? Remedy.FORGET.of(away) : Remedy.KEEP_MASTERS.of(survivors);
+        var exists = !having(Roles::isNode, Where.withLeaving(cluster), fleet).isEmpty();
+        return back(away, cluster)
+                .or("if that cannot be done, ", edit)
+                .and(Help.of(", and ", Remedy.PLAN, " shows how to continue").when(exists));
+    }
+
+    private static List<Host> having(Predicate<Seen> role, List<Host> hosts, Fleet fleet) {
+        return fleet.answering(hosts).stream()
+                .filter(host -> Known.orElse(() -> role.test(PlannedFleet.advisory(fleet).seen(host)), false))
+                .toList();
     }
 
     /** Those of some hosts that do not answer. */

@@ -29,6 +29,7 @@ import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.FeatureGates;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -80,7 +81,9 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var has = Pending.manifestVersion(seen, cluster);
+        // The manifests of an init or join that has failed are written anew when it is repeated.
+        var has = Pending.manifestVersion(seen, cluster)
+                .filter(any -> Roles.isMaster(PlannedFleet.advisory(fleet).seen(seen.host())));
         var reason = Pending.UPGRADE.or(seen, has.map("the control plane has Kubernetes "::concat));
         if (reason.isEmpty()) {
             return Decision.satisfied();

@@ -16,10 +16,12 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.PlannedDrains;
 import io.kha.internal.recipe.workloads.Webhooks;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -50,10 +52,12 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
         var cluster = fleet.cluster();
         var going = leaving.apply(cluster);
         if (going.stream().anyMatch(cluster.masters()::contains) && going.containsAll(Apiservers.existing(fleet))) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     "masters",
                     "no master with a control plane would be left",
-                    "leave a master out; " + Remedy.RESET_CLUSTER.in(fleet) + " destroys the whole cluster");
+                    Help.of("leave a master out")
+                        .or(Remedy.RESET_CLUSTER, " destroys the whole cluster"));
         }
         if (!fleet.answers(Fleet.API)) {
             return Decision.satisfied(); // the same plan may bring the API back
@@ -95,7 +99,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                     .filter(problem -> problem.severity() == Problem.Severity.ERROR)
                     .findFirst()
                     .ifPresent(error -> steps.forEach(
-                            drain -> plan.postpone(drain.id(), error.where() + ": " + error.what(), error.remedy())));
+                            drain -> plan.postpone(drain.id(), error.where() + ": " + error.what(), Reported.help(plan.fleet(), error))));
         }
         return problems;
     }
@@ -130,11 +134,15 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                     "finish the join first by applying the definition with " + before + ", then make the change again");
         }
         var remedy = cluster.leaving().stream().anyMatch(host -> host.name().equals(name))
-                ? "a master that answers cannot leave during " + work
-                        + ": keep it among the masters until that is finished, or switch it off for good. If it has not begun, you can also let the master leave first, in an apply that changes nothing else"
-                : "add all masters to the definition. If this one is to go, apply the definition with it in "
-                        + Remedy.LEAVING.in(fleet) + " first; a dead master can leave in the same apply";
-        return Decision.refused(name, work + " needs all masters, and this master would stay behind", remedy);
+                ? Help.of("a master that answers cannot leave during " + work
+                        + ": keep it among the masters until that is finished, or switch it off for good. If it has not begun, you can also let the master leave first, in an apply that changes nothing else")
+                : Help.of("add all masters to the definition")
+                        .orAfter(
+                                ". ",
+                                "If this one is to go, apply the definition with it in ",
+                                Remedy.LEAVING.on(name),
+                                " first; a dead master can leave in the same apply");
+        return Reported.refused(fleet, name, work + " needs all masters, and this master would stay behind", remedy);
     }
 
     private static Optional<Decision> wrongHost(Fleet fleet) {
@@ -151,11 +159,12 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                                     "make the host reachable; or switch the host off, and plan again when the node is not Ready, after a minute"));
                 }
                 if (ApiLists.addresses(node).contains(host.address()) != name.equals(host.name())) {
-                    return Optional.of(Decision.refused(
-                            "leaving",
-                            "the node " + name + " has the addresses " + ApiLists.addresses(node)
+                    return Optional.of(Reported.refused(
+                    fleet,
+                    "leaving",
+                    "the node " + name + " has the addresses " + ApiLists.addresses(node)
                                     + ", but the leaving host is " + host + " at " + host.address(),
-                            "give the leaving host its node's name and address: " + Remedy.ANY_HOST.in(fleet)));
+                    Help.of("give the leaving host its node's name and address: ", Remedy.ANY_HOST)));
                 }
             }
         }

@@ -1,15 +1,19 @@
 package io.kha.internal.recipe.workloads;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
+import io.kha.transport.Content;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +41,7 @@ public final class DrainsEnded extends FixedReadsStep implements MaintenanceStep
                 .filter(node -> !DrainsPaced.note(node).isEmpty())
                 .toList();
         var missing = DrainsPaced.Missing.of(noted.stream(), Set.of(), fleet);
-        var ops = new ArrayList<>(missing.waits());
+        var ops = new ArrayList<>(Lists.concat(uncordons(fleet), missing.waits()));
         ops.addAll(removals(Stream.concat(
                 noted.stream().map(ApiLists::name), due.apply(fleet).stream().map(Host::name))));
         return Decision.of(missing.reason("drains have not finished"), ops);
@@ -48,6 +52,20 @@ public final class DrainsEnded extends FixedReadsStep implements MaintenanceStep
         return Decision.of(
                 "drains have not finished",
                 removals(due.apply(PlannedFleet.advisory(fleet)).stream().map(Host::name)));
+    }
+
+    /** A removal that was interrupted and then called off leaves kha's cordon on a node that no step will uncordon. */
+    private List<Op> uncordons(Fleet fleet) {
+        var patch = Content.of("{\"metadata\": {\"annotations\": {\"" + DrainsPaced.CORDONED
+                + "\": null}}, \"spec\": {\"unschedulable\": null}}");
+        var nodes = ApiLists.nodes(fleet);
+        return fleet.answering(Where.nodes(fleet.cluster())).stream()
+                .filter(host -> nodes.getOrDefault(host.name(), MissingNode.getInstance())
+                        .at("/metadata/annotations")
+                        .has(DrainsPaced.CORDONED))
+                .filter(host -> !due.apply(fleet).contains(host))
+                .map(host -> ApiLists.merge("uncordon " + host, ApiLists.node(host).path(), patch, ApiLists.NODES))
+                .toList();
     }
 
     private static List<Op> removals(Stream<String> nodes) {

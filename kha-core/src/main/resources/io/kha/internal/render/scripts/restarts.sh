@@ -103,18 +103,32 @@ restart_kubelet() {
   within 90 'the kubelet does not report to the API after its restart' reports
 }
 
-# or_back COMMAND..: runs a change of kubeadm's files. After a failure the host has its earlier files again.
+# or_back COMMAND..: runs a change of kubeadm's files. After a failure the host has its earlier files and static pods again.
 or_back() { guarded rolling_back "$@"; }
 rolling_back() {
+  local each
+  declare -gA first_pod
+  for each in etcd kube-{apiserver,controller-manager,scheduler}; do first_pod[$each]=$(pod_of "$each") || true; done
   trap back EXIT
   "$@"
   trap - EXIT
 }
 back() {
-  local copy=/var/lib/kha/before-kubeadm file
+  local copy=/var/lib/kha/before-kubeadm file each pod restored=()
+  for each in etcd kube-{apiserver,controller-manager,scheduler}; do
+    file=/etc/kubernetes/manifests/$each.yaml
+    if [ ! -e "$copy$file" ] || cmp -s "$copy$file" "$file"; then continue; fi
+    # A pod of the failed change has to go. The kubelet may not have stopped the first one at all.
+    pod=$(pod_of "$each") || pod=''
+    [ "$pod" != "${first_pod[$each]}" ] || pod=''
+    restored+=("$each:$pod")
+  done
   find $copy -type f -printf '/%P\n' | while read -r file; do cmp -s "$copy$file" "$file" || cp -p "$copy$file" "$file"; done
   sync -f /etc/kubernetes /var/lib/kubelet
   systemctl restart kubelet
   drop_copy
   echo 'The settings of the host were rolled back.' >&2
+  for each in ${restored[@]+"${restored[@]}"}; do
+    within 240 "${each%:*} does not work yet with its earlier manifest" replaced "${each%:*}" "${each#*:}"
+  done
 }

@@ -46,10 +46,6 @@ public record ApiRelease(Version version) {
         return since(14);
     }
 
-    public boolean resetSkipsPhases() {
-        return since(15);
-    }
-
     public boolean hasServerSideApply() {
         return since(16);
     }

@@ -56,7 +56,7 @@ final class NodesHealthy extends ApiCheck {
                 continue;
             }
             if (node == null) {
-                findings.error(host.name(), "the host is not a node of the cluster", NodesReady.join(host, cluster));
+                findings.error(host.name(), "the host is not a node of the cluster", NodesReady.join(host));
                 continue;
             }
             if (!node.is("Ready")) {
@@ -81,7 +81,7 @@ final class NodesHealthy extends ApiCheck {
                         Sign.DIFFERS,
                         host.name(),
                         NodesReady.otherVersion(version, cluster),
-                        NodesReady.remedy(host, version, cluster));
+                        NodesReady.remedy(host, version, api, cluster));
             }
             if (node.text("spec", "unschedulable").equals("true")) {
                 findings.warning(

@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Version;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Help;
@@ -10,7 +11,6 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
-import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,21 +35,12 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
     static final Help KEEP =
             Remedy.APPLY.as("apply a plan if the node has missed an upgrade or one was interrupted").or("otherwise define the version that the nodes have. A kubelet that was replaced by hand needs a restart");
 
-    /** How a host becomes a node that is none: a kubelet says once, when it starts, that it is there. */
-    static Help join(Host host, Cluster cluster) {
-        var restart = Help.of("run ", Help.command(host, "systemctl restart kubelet"), " there");
-        if (cluster.binaries().isPresent()) {
-            return Remedy.APPLY.as("apply the cluster").or("if the host was a node before, ", restart);
-        }
-        // Before 1.15 a reset has no such option, and spares an etcd that kubeadm did not make.
-        boolean skips = ApiRelease.of(cluster).resetSkipsPhases();
-        var reset = Help.command(host, "kubeadm reset" + (skips ? " -f --skip-phases=remove-etcd-member" : ""));
+    /** How a host becomes a node that is none: a kubelet registers only when it starts. */
+    static Help join(Host host) {
+        var restart = Help.command(host, "systemctl restart kubelet");
         return Remedy.APPLY
                 .as("apply the cluster to join the host")
-                .orAfter(". ", "If the host had joined before, ", restart)
-                .orAfter(". ", "If it had joined a cluster that no longer exists, run ", reset)
-                .and(Remedy.APPLY.as(" there, and apply"))
-                .and(skips ? ". A reset without this option can delete the data of an etcd member" : "");
+                .orAfter(". ", "If the host had joined before, run ", restart, " there");
     }
 
     private final boolean anyVersion;
@@ -100,15 +92,26 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
         var version = node.text("status", "nodeInfo", "kubeletVersion");
         return version.isEmpty() || KubeletSkew.isAsDefined(version, host, cluster)
                 ? Optional.empty()
-                : Optional.of(Reported.refused(fleet, host.name(), otherVersion(version, cluster), remedy(host, version, cluster)));
+                : Optional.of(Reported.refused(fleet, host.name(), otherVersion(version, cluster), remedy(host, version, fleet.seen(Fleet.API), cluster)));
     }
 
     /** No apply takes a kubelet back by a minor version. */
-    static Help remedy(Host host, String version, Cluster cluster) {
-        return KubeletSkew.version(version)
-                .filter(has -> has.minor() > cluster.kubernetes().minor())
-                .map(has -> Help.of("if the cluster was upgraded, define ", Remedy.SET_VERSION.of(has)).orAfter(". ", "If it was rolled back without this node, reset the host with ", Remedy.RESET_HOSTS.on(host), " and ", Remedy.APPLY.as("apply")))
-                .orElse(KEEP);
+    static Help remedy(Host host, String version, Seen api, Cluster cluster) {
+        Predicate<Version> newer = it -> it.minor() > cluster.kubernetes().minor();
+        var has = KubeletSkew.version(version).filter(newer);
+        if (has.isEmpty()) {
+            return KEEP;
+        }
+        var upgraded = NodesAsDefined.nodes(api, cluster).entrySet().stream()
+                .filter(node -> cluster.masters().contains(node.getKey()))
+                .flatMap(node -> KubeletSkew.version(node.getValue().text("status", "nodeInfo", "kubeletVersion")).stream())
+                .anyMatch(newer);
+        return upgraded
+                ? Help.of("if the cluster was upgraded, define ", Remedy.SET_VERSION.of(has.get()))
+                : Help.of(
+                        "if the masters were rolled back without this node, reset the host with ",
+                        Remedy.RESET_HOSTS.on(host),
+                        Remedy.APPLY.as(" and apply"));
     }
 
     private static Optional<Decision> otherName(Host host, Map<String, Doc> byAddress, Fleet fleet) {

@@ -10,8 +10,8 @@ import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
-import io.kha.Wording;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.releases.Release;
 import io.kha.testing.Failure;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Batch;
@@ -20,7 +20,6 @@ import io.kha.transport.Watch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -147,17 +146,15 @@ class SimulatedClusterTest {
         }
     }
 
-    /** The reset that verify advises for a host that is no node, done as advised on a master with its member of etcd. */
+    /** The reset that a plan advises for a change of role, done as advised on a master with its member of etcd. */
     @Test
     void theAdvisedResetKeepsTheMemberOfEtcd() throws InterruptedException {
         var fleet = SimulatedFleet.of(cluster);
         var master = cluster.masters().get(1);
         try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
             kha.apply(kha.plan(cluster)).orThrow();
-            var join = NodesReady.join(master, cluster).text(Wording.JAVA);
-            var advised = Pattern.compile("`(kubeadm reset[^`]*)`").matcher(join);
-            assertTrue(advised.find(), join);
-            var reset = new Op.Exec(List.of(advised.group(1).split(" ")), null, null, Duration.ofMinutes(1), Map.of());
+            var advised = Release.of(cluster).reset();
+            var reset = new Op.Exec(List.of(advised.split(" ")), null, null, Duration.ofMinutes(1), Map.of());
             try (var connection = fleet.connect(master);
                     var lease = connection.lease("operator", true)) {
                 connection.execute(new Batch(List.of(reset), List.of(), lease.epoch()), Watch.NONE);

@@ -1,0 +1,94 @@
+package io.kha.internal.recipe.drift;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.settings.SettingsRecovered;
+import io.kha.internal.releases.Release;
+import io.kha.internal.render.PkiFiles;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.render.SettingLines;
+import io.kha.internal.util.JsonTrees;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Makes another node's kubelet configuration fit a node that has lost its own: manual edits and newer settings are left out. */
+record BorrowedConfig(Seen seen, Fleet fleet) {
+
+    String from(String config) {
+        var cluster = fleet.cluster();
+        var text = withOwnFields(config).replaceAll("(?m)^resolvConf: \"?/run/systemd/.*\n", "");
+        return RuntimeReady.reportsDriver(seen, cluster)
+                ? text.replaceAll("(?m)^(cgroupDriver: ).*", "$1" + RuntimeReady.cgroupDriver(seen, cluster))
+                : text;
+    }
+
+    private String withOwnFields(String config) {
+        var document = Documents.first(config);
+        var defined = SettingNotes.wanted(SettingGroup.KUBELET, seen.host(), fleet);
+        var own = fields(SettingNotes.inForce(SettingGroup.KUBELET, seen, fleet)
+                .filter(lines -> !lines.contains(SettingsRecovered.MISSED))
+                .orElse(defined));
+        var file = NodeFiles.fieldSettings(document);
+        var foreign = Baseline.differences(file, NodeFiles.fieldSettings(own).values()).stream()
+                .filter(name -> !file.isUnnoted(name))
+                .map(name -> name.split("/", 2)[0])
+                .distinct()
+                .filter(field -> !own.path(field).equals(fields(defined).path(field)) || !isStored(field, document))
+                .toList();
+        if (foreign.isEmpty()) {
+            return config;
+        }
+        var fields = new TreeMap<String, JsonNode>();
+        document.properties().forEach(field -> fields.put(field.getKey(), field.getValue()));
+        foreign.forEach(field -> fields.put(field, own.path(field)));
+        return fields.entrySet().stream()
+                .filter(field -> !field.getValue().isMissingNode())
+                .map(field -> field.getKey() + ": " + Edit.line(field.getValue()) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** What somebody has put into the ConfigMap is meant for all nodes. */
+    private boolean isStored(String field, JsonNode document) {
+        var configMap = ApiLists.configMap(Release.of(fleet.cluster()).kubeletConfigMap());
+        return fleet.answers(Fleet.API)
+                && Baseline.document(() -> ApiLists.value(fleet, configMap, "kubelet"))
+                        .filter(stored -> stored.path(field).equals(document.path(field)))
+                        .isPresent();
+    }
+
+    /** The fields in a node's notes, over those in which kubeadm departs from the kubelet's defaults. */
+    private JsonNode fields(Set<String> lines) {
+        var cluster = fleet.cluster();
+        var fields = JsonTrees.JSON
+                .createObjectNode()
+                .put("clusterDomain", cluster.dnsDomain())
+                .put("rotateCertificates", true)
+                .put("staticPodPath", "/etc/kubernetes/manifests");
+        fields.putArray("clusterDNS").add(cluster.clusterDns());
+        fields.withObject("/authentication/x509")
+                .put("clientCAFile", cluster.kubeadm().certificatesDir().orElse(PkiFiles.USUAL) + "/ca.crt");
+        for (var line : new TreeSet<>(lines)) {
+            var path = JsonPointer.compile("/" + SettingLines.name(line));
+            var value = JsonTrees.orMissing(line.substring(line.indexOf('=') + 1));
+            if (path.last().mayMatchElement()) {
+                var list = fields.withArray(path.head());
+                while (list.size() <= path.last().getMatchingIndex()) {
+                    list.addNull();
+                }
+                list.set(path.last().getMatchingIndex(), value);
+            } else if (!value.isMissingNode()) {
+                fields.withObject(path.head()).set(path.last().getMatchingProperty(), value);
+            }
+        }
+        return fields;
+    }
+}
