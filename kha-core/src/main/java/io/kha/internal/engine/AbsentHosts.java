@@ -1,8 +1,11 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Problem;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.Step;
@@ -14,11 +17,15 @@ import java.util.Set;
  * @param accepted the names of hosts that may be absent
  */
 record AbsentHosts(Cluster cluster, Graph graph, Facts facts, Set<String> accepted) {
-    static Problem outForRepair(Host host, Cluster cluster) {
-        return Problem.warning(
-                host.name(),
-                "the host is out for repair, so kha treats it as unreachable",
-                "when it is repaired, remove it from " + Remedy.OUT_FOR_REPAIR.in(cluster) + " and apply");
+    static Diagnostic outForRepair(Host host, Cluster cluster) {
+        return Help.of("when it is repaired, ", Remedy.END_REPAIR.of("it").on(host), Remedy.APPLY.as(" and apply"))
+                .and(Remedies.ifLost(host))
+                .error(
+                        ErrorCode.UNKNOWN,
+                        cluster.wording(),
+                        host.name(),
+                        "the host is out for repair, so kha treats it as unreachable")
+                .as(Problem.Severity.WARNING, host.name());
     }
 
     private boolean isAccepted(Host host) {

@@ -330,7 +330,7 @@ public final class Engine implements AutoCloseable {
     private Facts facts(Cluster cluster, List<Host> leftAlone) throws InterruptedException {
         connections.use(cluster);
         var facts = new Facts(source::now, Redactor.of(cluster));
-        leftAlone.forEach(host -> facts.leaveOut(host, AbsentHosts.outForRepair(host, cluster)));
+        leftAlone.forEach(host -> facts.leaveOut(host, facts.reports.add(AbsentHosts.outForRepair(host, cluster))));
         return facts;
     }
 

@@ -151,7 +151,7 @@ class ChecksTest {
                                 + " kubelet's log on the host with `journalctl -u kubelet`",
                         "ERROR nodes/healthy m2: the node has Kubernetes 1.36.1, not 1.36.2: " + NodesReady.KEEP.text(Wording.JAVA),
                         "WARNING nodes/healthy m3: the node is cordoned, so it accepts no new pods: run `kubectl uncordon m3`",
-                        "ERROR nodes/healthy w1: the host is not a node of the cluster: " + "apply the cluster to join the host. If the host had joined before, run `systemctl restart kubelet` there. If it had joined a cluster that no longer exists, run `kubeadm reset -f --skip-phases=remove-etcd-member` there, and apply. A reset without this option can delete the data of an etcd member",
+                        "ERROR nodes/healthy w1: the host is not a node of the cluster: " + "apply the cluster to join the host. If the host had joined before, run `systemctl restart kubelet` there",
                         "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
                                 + " add them to the definition,"
                                 + " or name them in .leaving(..); nodes that joined with a join command from kha need not be listed"),
