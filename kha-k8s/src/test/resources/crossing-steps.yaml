@@ -15,20 +15,24 @@ replace-master: [host/identity, images/pulled, etcd/guarded, kubeadm/join-stacke
 replace-worker: [leaving/drained, leaving/paced, leaving/nodes, leaving/reset]
 repair: [repair/drained]
 renew: [kubeadm/renewed]
+lost-files: [node/configs, node/rewritten]
+lost-nodes: [kubelet/registered, nodes/roles, repair/ended]
+dead-master: [stacked/dead-members]
+full-etcd: [etcd/defragmented, etcd/writable]
+expired: [kubeadm/expired, kubelet/expired]
+charts: [addons/pod-security, charts/objects-moved, charts/removed, charts/rendered, charts/spared, dns/settings]
+runtime-settings: [host/proxy, nodes/marks, runtime/access-changed, runtime/settings, runtime/settings-used]
 
 not stopped, as they only check or wait:
   [addons/before-nodes, addons/installed, etcd/data, etcd/quorum, etcd/whole, kubelet/reports, leaving/checked, maintenance/allowed,
    nodes/listed, settings/kubelets-known, snapshot/upgrade-awaited, stacked/kind, stacked/next-etcd, upgrade/addons-spared,
    upgrade/kubelet-flags]
 not stopped, as they answer an event:
-  [etcd/defragmented, etcd/writable, hardening/undone, kubeadm/expired, kubelet/certificate-read, kubelet/expired, kubelet/registered,
-   node/configs, node/files, node/rewritten, nodes/roles, repair/ended, settings/address, settings/dropped-files, settings/noted, settings/recovered,
-   rotation/joined, rotation/keys, stacked/dead-members, upgrade/dead-nodes]
+  [charts/failed, hardening/undone, kubelet/certificate-read, node/files, settings/address, settings/dropped-files, settings/noted,
+   settings/recovered, rotation/joined, rotation/keys, upgrade/dead-nodes]
 not stopped on the layout of init, which lacks them:
   [adopt/kube-proxy, adopt/node, binaries/control-plane-set, binaries/expired, binaries/flanneld-set, binaries/node-set, etcd/configured,
    etcd/identity, etcd/joined, etcd/unit, existing-etcd/files, hardening/modes-released, kubeadm/etcd-servers,
    kubeadm/etcd-servers-stored, leaving/routes, leaving/vip, runtime/docker-proxy, upgrade/runtime]
 not stopped, as no operation has their settings:
-  [addons/pod-security, charts/failed, charts/helm, charts/helm-removed, charts/objects-moved, charts/removed, charts/rendered,
-   charts/spared, dns/settings, encryption/keys, host/originals, host/proxy, leaving/firewall, nodes/marks, pki/linked, runtime/access,
-   runtime/access-changed, runtime/settings, runtime/settings-used]
+  [charts/helm, charts/helm-removed, encryption/keys, host/originals, leaving/firewall, pki/linked, runtime/access]

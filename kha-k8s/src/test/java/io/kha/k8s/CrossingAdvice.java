@@ -1,174 +1,154 @@
 package io.kha.k8s;
 
+import io.kha.Diagnostic;
 import io.kha.Endpoint;
+import io.kha.Fix;
 import io.kha.Host;
 import io.kha.Kha;
-import io.kha.Problem;
 import io.kha.Rotation;
-import io.kha.Wording;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** One {@link Remedy} constant in a message, with its argument and the hosts that it is about. */
-record CrossingAdvice(Remedy remedy, String argument, List<Host> hosts) {
+/** One action of a remedy, as the crossing's operator takes it. The remedy's words play no part. */
+record CrossingAdvice(Fix.Action action) {
 
-    /** The constants that an operator can act on. Of two with the same form, one is enough. */
-    private static final List<Remedy> KNOWN = List.of(
-            Remedy.REACH,
-            Remedy.ALLOW_EVICTION,
-            Remedy.MAKE_ROOM,
-            Remedy.GIVE_KEYS,
-            Remedy.AS_IN_BACKUP,
-            Remedy.ADD_MASTER,
-            Remedy.END_REPAIR,
-            Remedy.OUT_FOR_REPAIR,
-            Remedy.LEAVING,
-            Remedy.FORGET,
-            Remedy.SET_ENDPOINT,
-            Remedy.SET_VERSION,
-            Remedy.PLAN_ABSENT,
-            Remedy.PLAN_WITHOUT,
-            Remedy.PLAN,
-            Remedy.NEW_PLAN,
-            Remedy.APPLY,
-            Remedy.RENEW,
-            Remedy.RENEW_WITHOUT,
-            Remedy.ROTATE_STAGE,
-            Remedy.BACKUP_FROM,
-            Remedy.RESTORE,
-            Remedy.UNDO_RESTORE,
-            Remedy.RESET_WITHOUT,
-            Remedy.RESET,
-            Remedy.RESET_HOST);
-
-    /** Has one group for each of them: its argument. */
-    private static final Pattern ANY =
-            Pattern.compile(KNOWN.stream().map(CrossingAdvice::pattern).collect(Collectors.joining("|")));
-
-    private static String pattern(Remedy remedy) {
-        var parts = remedy.in(Wording.COMMAND, "@").split("@", -1);
-        var argument = parts.length == 1 ? "()" : parts[1].isEmpty() ? "(\\S+)" : "([^`]+?)" + Pattern.quote(parts[1]);
-        return Pattern.quote(parts[0]) + argument;
-    }
-
-    /** The alternatives that a problem's remedy offers, each with what to do in turn. */
-    static List<List<CrossingAdvice>> in(Problem problem, CrossingSite site) {
-        return Stream.of(problem.remedy().split("; |, or |\\. "))
-                .map(way -> ANY.matcher(way)
-                        .results()
-                        .map(found -> of(found, way, problem, site))
-                        .toList())
-                .filter(way -> !way.isEmpty())
+    /** The alternatives that a problem offers, each with what to do in turn. */
+    static List<List<CrossingAdvice>> in(Diagnostic problem) {
+        return problem.remedies().stream()
+                .map(fix -> fix.actions().stream().map(CrossingAdvice::new).toList())
                 .toList();
     }
 
-    private static CrossingAdvice of(MatchResult found, String way, Problem problem, CrossingSite site) {
-        int group = IntStream.rangeClosed(1, KNOWN.size())
-                .filter(each -> found.group(each) != null)
-                .findFirst()
-                .orElseThrow();
-        var remedy = KNOWN.get(group - 1);
-        // A message that names no host means those that the plan reports as being away.
-        var away = site.definition.hosts().stream()
-                .filter(host ->
-                        !site.isOn(host) || site.definition.outForRepair().contains(host))
-                .toList();
-        var hosts = Stream.of(found.group(group), way, problem.remedy(), problem.where(), problem.what())
-                .map(CrossingSite::named)
-                .filter(named -> !named.isEmpty())
-                .findFirst()
-                .orElse(away);
-        return new CrossingAdvice(remedy, found.group(group), hosts);
+    /** The action's id, and the path of an edit. */
+    String name() {
+        return (action.id() + " " + argument("path")).strip();
+    }
+
+    private String argument(String name) {
+        return action.arguments().getOrDefault(name, "");
+    }
+
+    private String value() {
+        return YamlTrees.ifReadable(argument("value")).get(0).asText();
+    }
+
+    List<Host> hosts() {
+        return action.hosts().stream().map(CrossingSite::host).toList();
     }
 
     boolean leavesOut() {
-        return remedy == Remedy.PLAN_WITHOUT || remedy == Remedy.RENEW_WITHOUT;
+        return List.of("retry", "renew").contains(name()) && !hosts().isEmpty();
+    }
+
+    boolean endsRepair() {
+        return name().equals("remove-hosts outForRepair");
     }
 
     boolean isPossible(CrossingSite site) {
-        return (remedy != Remedy.REACH && remedy != Remedy.END_REPAIR) || Collections.disjoint(hosts, site.lost);
+        return switch (name()) {
+            case "make-reachable", "remove-hosts outForRepair", "move-hosts masters", "repair-disk", "fix-login" ->
+                Collections.disjoint(hosts(), site.lost);
+            case "run" -> CrossingDamage.canRun(argument("command")) && hosts().stream().allMatch(site::isOn);
+            case "set kubernetes" -> !argument("value").isEmpty();
+            default -> work(site).isPresent() || command().isPresent();
+        };
     }
 
     boolean isFulfilled(CrossingSite site) {
         var definition = site.definition;
-        return switch (remedy) {
-            case REACH -> hosts.stream().allMatch(site::isOn);
-            case GIVE_KEYS -> !definition.kubeadm().encryptionKeys().isEmpty();
-            case ALLOW_EVICTION -> !site.blocksDrains;
-            case END_REPAIR -> Collections.disjoint(hosts, definition.outForRepair());
-            case OUT_FOR_REPAIR -> definition.outForRepair().containsAll(hosts);
-            case LEAVING -> definition.leaving().containsAll(hosts);
-            case FORGET -> Collections.disjoint(hosts, Lists.concat(definition.hosts(), definition.leaving()));
-            case SET_VERSION -> definition.kubernetes().toString().equals(argument);
-            case PLAN_WITHOUT, RENEW_WITHOUT, RESET_WITHOUT -> site.absent.containsAll(hosts);
+        var hosts = hosts();
+        return switch (name()) {
+            case "make-reachable" -> hosts.stream().allMatch(site::answers);
+            case "fix-login" -> hosts.stream().noneMatch(host -> site.parts(host).refusesLogin);
+            case "set kubeadm.encryptionKeys" ->
+                !definition.kubeadm().encryptionKeys().isEmpty();
+            case "allow-eviction" -> !site.blocksDrains;
+            case "remove-hosts outForRepair" -> Collections.disjoint(hosts, definition.outForRepair());
+            case "add-hosts outForRepair" -> definition.outForRepair().containsAll(hosts);
+            case "move-hosts leaving" -> definition.leaving().containsAll(hosts);
+            case "remove-hosts" -> Collections.disjoint(hosts, Lists.concat(definition.hosts(), definition.leaving()));
+            case "set kubernetes" ->
+                isPossible(site) && definition.kubernetes().toString().equals(value());
+            case "retry", "renew", "reset-cluster" -> !hosts.isEmpty() && site.absent.containsAll(hosts);
             default -> false;
         };
     }
 
     /** 0 for what loses nothing, 1 for a running host, 2 for the newest data, 3 for the cluster. */
     int harm(CrossingSite site) {
-        return switch (remedy) {
-            case LEAVING, FORGET, RESET_HOST ->
-                hosts.stream()
-                                .anyMatch(host -> !site.lost.contains(host)
-                                        && site.definition.hosts().contains(host))
-                        ? 1
-                        : 0;
-            case RESTORE, UNDO_RESTORE -> 2;
-            case RESET -> 3;
+        return switch (name()) {
+            case "move-hosts leaving", "remove-hosts", "reset-hosts" ->
+                Collections.disjoint(CrossingSite.without(hosts(), site.lost), site.definition.hosts()) ? 0 : 1;
+            case "restore", "undo-restore" -> 2;
+            case "reset-cluster" -> 3;
             default -> 0;
         };
     }
 
     /** Changes the hosts or the definition as advised. */
     void follow(CrossingSite site, Kha kha) {
-        switch (remedy) {
-            case REACH -> site.switchOn(hosts);
-            case ALLOW_EVICTION -> site.blocksDrains = false;
-            case MAKE_ROOM -> site.addWorker(); // simulated pods never lack anything but a node
-            case GIVE_KEYS -> site.edit(c -> c.kubeadm(k -> k.encryptionKeys(CrossingOperation.KEY)));
-            case AS_IN_BACKUP ->
-                site.edit(c -> c.endpoint(site.backedUp.endpoint()).programs(site.backedUp.programs()));
-            case ADD_MASTER -> site.addMaster();
-            case END_REPAIR -> site.endRepair(hosts);
-            case OUT_FOR_REPAIR -> site.repair(hosts);
-            case LEAVING -> site.leave(hosts);
-            case FORGET -> site.forget(hosts);
-            case SET_ENDPOINT -> site.edit(c -> c.endpoint(Endpoint.vip(argument.split(":")[0])));
-            case SET_VERSION -> site.edit(c -> c.kubernetes(argument));
-            case PLAN_ABSENT, PLAN_WITHOUT, RENEW_WITHOUT, RESET_WITHOUT ->
-                hosts.stream().filter(site.definition.hosts()::contains).forEach(site.absent::add);
-            case BACKUP_FROM -> site.backUp(to -> kha.backup(site.definition, to, argument));
-            default -> {}
-        }
+        work(site).ifPresent(work -> work.accept(kha));
+    }
+
+    private Optional<Consumer<Kha>> work(CrossingSite site) {
+        Consumer<Kha> work =
+                switch (name()) {
+                    case "make-reachable", "fix-login" -> kha -> site.switchOn(hosts());
+                    case "repair-disk" -> kha -> hosts().forEach(host -> CrossingDamage.repairDisk(site, host));
+                    case "run" -> kha -> hosts().forEach(host -> CrossingDamage.run(site, host, argument("command")));
+                    case "allow-eviction" -> kha -> site.blocksDrains = false;
+                    case "let-pods-run" -> kha -> site.addWorker(); // simulated pods never lack anything but a node
+                    case "set kubeadm.encryptionKeys" ->
+                        kha -> site.edit(c -> c.kubeadm(k -> k.encryptionKeys(CrossingOperation.KEY)));
+                    case "match-backup" ->
+                        kha -> site.edit(
+                                c -> c.endpoint(site.backedUp.endpoint()).programs(site.backedUp.programs()));
+                    case "add masters" -> kha -> site.addMaster();
+                    case "remove-hosts outForRepair" -> kha -> site.endRepair(hosts());
+                    case "add-hosts outForRepair" -> kha -> site.repair(hosts());
+                    case "move-hosts leaving" -> kha -> site.leave(hosts());
+                    case "move-hosts masters" -> kha -> site.keepMasters(hosts());
+                    case "remove-hosts" -> kha -> site.forget(hosts());
+                    case "use-endpoint" ->
+                        kha -> site.edit(
+                                c -> c.endpoint(Endpoint.vip(argument("address").split(":", -1)[0])));
+                    case "set kubernetes" -> kha -> site.edit(c -> c.kubernetes(value()));
+                    case "retry", "apply", "renew", "reset-cluster" ->
+                        kha -> hosts().stream()
+                                .filter(site.definition.hosts()::contains)
+                                .forEach(site.absent::add);
+                    case "backup-survivor" ->
+                        kha -> site.backUp(to ->
+                                kha.backup(site.definition, to, action.hosts().get(0)));
+                    default -> null;
+                };
+        return Optional.ofNullable(work);
     }
 
     Optional<CrossingCommand> command() {
-        return switch (remedy) {
-            case RENEW, RENEW_WITHOUT -> Optional.of(CrossingCommand.RENEW);
-            case MAKE_ROOM, PLAN, APPLY, NEW_PLAN, PLAN_ABSENT -> Optional.of(CrossingCommand.APPLY);
-            case ROTATE_STAGE ->
-                Optional.of(CrossingCommand.rotate(Rotation.valueOf(
-                        argument.split(" ")[0].toUpperCase(Locale.ROOT).replace('-', '_'))));
-            case RESTORE -> Optional.of(CrossingCommand.RESTORE);
-            case UNDO_RESTORE -> Optional.of(CrossingCommand.UNDO);
-            case RESET -> Optional.of(CrossingCommand.RESET);
-            case RESET_HOST -> Optional.of(CrossingCommand.reset(hosts));
+        return switch (name()) {
+            case "renew" -> Optional.of(CrossingCommand.RENEW);
+            case "let-pods-run", "plan", "apply" -> Optional.of(CrossingCommand.APPLY);
+            case "rotate" ->
+                Stream.of(Rotation.values())
+                        .filter(stage -> CrossingPair.word(stage).equals(argument("stage")))
+                        .findFirst()
+                        .map(CrossingCommand::rotate);
+            case "restore" -> Optional.of(CrossingCommand.RESTORE);
+            case "undo-restore" -> Optional.of(CrossingCommand.UNDO);
+            case "reset-cluster" -> Optional.of(CrossingCommand.RESET);
+            case "reset-hosts" -> Optional.of(CrossingCommand.reset(hosts()));
             default -> Optional.empty();
         };
     }
 
     @Override
     public String toString() {
-        return remedy + "(" + argument + ")" + hosts;
+        return action.toString();
     }
 }

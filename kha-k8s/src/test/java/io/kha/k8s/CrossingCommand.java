@@ -53,6 +53,10 @@ record CrossingCommand(String job, String arguments, BiFunction<Kha, CrossingSit
         return CrossingSite.names(CrossingSite.without(List.copyOf(site.absent), site.definition.masters()));
     }
 
+    boolean destroys() {
+        return List.of(RESTORE, UNDO, RESET).contains(this);
+    }
+
     boolean isStage() {
         return job.equals("rotate");
     }

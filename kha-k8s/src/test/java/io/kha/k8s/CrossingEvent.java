@@ -1,5 +1,8 @@
 package io.kha.k8s;
 
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.simulation.host.Disks;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -20,13 +23,22 @@ enum CrossingEvent {
     DRAIN_BLOCKS,
     CERTIFICATES_DUE,
     QUORUM_LOST,
-    RESTORE;
+    RESTORE,
+    FILE_LOST,
+    FILE_EDITED,
+    DISK_READ_ONLY,
+    DISK_STALLED,
+    PROCESS_STALE,
+    NO_DNS_RECORD,
+    LOGIN_REFUSED,
+    COMMAND_FAILS;
 
     /** Lets it happen, and returns the command that the operator tries first. */
-    CrossingCommand strike(CrossingSite site, CrossingCommand stopped, SplittableRandom random) {
+    CrossingCommand strike(CrossingSite site, CrossingCommand stopped, SplittableRandom random, StringBuilder log) {
         var masters = site.definition.masters();
-        var hosts = name().startsWith("WORKER") ? site.definition.workers() : masters;
-        var host = hosts.get(random.nextInt(hosts.size()));
+        var host = CrossingDamage.any(victims(site.definition), random);
+        var simulated = site.fleet.host(host.name());
+        log.append(this).append(", drawing ").append(host).append(' ');
         switch (this) {
             case MASTER_DIES, WORKER_DIES -> site.lose(host);
             case MASTER_RETURNS, WORKER_RETURNS -> site.switchOff(host);
@@ -34,7 +46,7 @@ enum CrossingEvent {
             case WORKER_ADDED -> site.addWorker();
             case MASTER_REPLACED, WORKER_REPLACED -> {
                 site.lose(host);
-                (this == MASTER_REPLACED ? MASTER_ADDED : WORKER_ADDED).strike(site, stopped, random);
+                (this == MASTER_REPLACED ? MASTER_ADDED : WORKER_ADDED).strike(site, stopped, random, new StringBuilder());
                 site.leave(List.of(host));
             }
             case MASTER_IN_REPAIR, WORKER_IN_REPAIR -> {
@@ -44,6 +56,9 @@ enum CrossingEvent {
                 site.repair(List.of(host));
             }
             case REVERTED -> {
+                if (site.backup.length == 0) { // the first build
+                    return CrossingCommand.RESET;
+                }
                 site.definition = site.former;
                 return stopped.equals(CrossingCommand.RESTORE) ? CrossingCommand.UNDO : CrossingCommand.APPLY;
             }
@@ -53,7 +68,25 @@ enum CrossingEvent {
             case RESTORE -> {
                 return CrossingCommand.RESTORE;
             }
+            case FILE_LOST -> log.append(CrossingDamage.loseFile(simulated, random));
+            case FILE_EDITED -> log.append(CrossingDamage.editFile(site, simulated, random));
+            case DISK_READ_ONLY -> log.append(CrossingDamage.makeReadOnly(simulated, random));
+            case DISK_STALLED -> Disks.stall(simulated);
+            case PROCESS_STALE -> log.append(CrossingDamage.renewWithoutRestart(site, host));
+            case NO_DNS_RECORD -> site.parts(host).hasDnsRecord = false;
+            case LOGIN_REFUSED ->
+                CrossingDamage.any(List.of(List.of(host), CrossingSite.without(masters, List.of(host)), site.definition.hosts()), random)
+                        .forEach(each -> site.parts(each).refusesLogin = true);
+            case COMMAND_FAILS -> site.failingOperation = 1 + random.nextInt(8);
         }
         return stopped;
+    }
+
+    private List<Host> victims(Cluster cluster) {
+        return switch (this) {
+            case FILE_LOST, FILE_EDITED, DISK_READ_ONLY, DISK_STALLED, LOGIN_REFUSED -> cluster.hosts();
+            case NO_DNS_RECORD -> CrossingSite.named("m3 w2");
+            default -> name().startsWith("WORKER") ? cluster.workers() : cluster.masters();
+        };
     }
 }

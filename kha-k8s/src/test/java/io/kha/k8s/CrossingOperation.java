@@ -1,13 +1,19 @@
 package io.kha.k8s;
 
 import io.kha.Addons;
+import io.kha.Chart;
 import io.kha.Endpoint;
 import io.kha.Hardening;
+import io.kha.HttpProxy;
 import io.kha.Kubeadm;
 import io.kha.Manifests;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.SnapshotTimer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
@@ -34,7 +40,16 @@ enum CrossingOperation {
     RESTORE,
     UNDO_RESTORE,
     RESET_HOST,
-    RESET_CLUSTER;
+    RESET_CLUSTER,
+    BUILD,
+    LOST_FILES,
+    LOST_NODES,
+    DEAD_MASTER,
+    FULL_ETCD,
+    EXPIRED,
+    RENEW_DAMAGED,
+    CHARTS,
+    RUNTIME_SETTINGS;
 
     static final Secret KEY = Secret.of("A".repeat(43) + "=");
     private static final Map<String, String> QUOTA = Map.of("quota-backend-bytes", "4294967296");
@@ -47,7 +62,7 @@ enum CrossingOperation {
     CrossingCommand command() {
         return switch (this) {
             case TRUST_BOTH, ISSUE_NEW, DISTRUST_OLD -> CrossingCommand.rotate(Rotation.valueOf(name()));
-            case RENEW -> CrossingCommand.RENEW;
+            case RENEW, RENEW_DAMAGED -> CrossingCommand.RENEW;
             case RESTORE -> CrossingCommand.RESTORE;
             case UNDO_RESTORE -> CrossingCommand.UNDO;
             case RESET_HOST -> CrossingCommand.reset(CrossingSite.named("w1"));
@@ -102,7 +117,68 @@ enum CrossingOperation {
             case ISSUE_NEW -> TRUST_BOTH.finish(site);
             case DISTRUST_OLD -> ISSUE_NEW.finish(site);
             case UNDO_RESTORE -> RESTORE.finish(site);
-            case TRUST_BOTH, RESTORE, RESET_HOST, RESET_CLUSTER -> {}
+            case LOST_FILES -> {
+                CrossingDamage.editKubelet(site, "m1");
+                site.fleet.host("m2").delete(HandEdit.manifest("kube-scheduler"));
+                site.fleet.host("m2").delete("/etc/kubernetes/admin.conf");
+                site.fleet.host("w1").delete(HandEdit.CONFIG);
+                site.fleet.host("w2").delete("/etc/containerd/config.toml");
+            }
+            case LOST_NODES -> {
+                REPAIR.finish(site);
+                site.endRepair(CrossingSite.named("w1"));
+                site.fleet.ask("DELETE", "/api/v1/nodes/m2", "", "");
+                site.fleet.ask("DELETE", "/api/v1/nodes/w2", "", "");
+            }
+            case DEAD_MASTER -> {
+                site.lose(CrossingSite.host("m1"));
+                REPLACE_MASTER.prepare(site);
+            }
+            case FULL_ETCD -> Internals.fillEtcd(site.fleet, 2048L << 20, 1024L << 20, true);
+            case EXPIRED -> site.fleet.advance(Duration.ofDays(800));
+            case RENEW_DAMAGED -> {
+                RENEW.prepare(site);
+                site.fleet.host("m2").delete(HandEdit.manifest("kube-apiserver"));
+            }
+            case CHARTS -> {
+                site.edit(c -> c.addons(Charts.BEFORE));
+                site.run(command());
+                site.former = site.definition;
+                site.edit(c -> c.addons(Charts.AFTER).dns(d -> d.replicas(3)));
+            }
+            case RUNTIME_SETTINGS ->
+                site.edit(c -> c.mastersRunPods(true).system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))
+                        .containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))));
+            case BUILD, TRUST_BOTH, RESTORE, RESET_HOST, RESET_CLUSTER -> {}
+        }
+    }
+
+    /** One chart is upgraded, one removed, and one takes over the objects of a manifest. */
+    private static final class Charts {
+
+        private static final Path HELM = write("helm", "#!/bin/sh\n");
+        private static final Chart SHOP = chart("shop");
+        static final Addons BEFORE = addon("cart").add(SHOP, chart("blog")).helm(HELM);
+        static final Addons AFTER = Addons.of(
+                        SHOP.values("a: b").podSecurity("baseline"),
+                        chart("cart").name("basket").namespace("default"))
+                .helm(HELM);
+
+        private static Chart chart(String name) {
+            var claim = "---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: web}}\n";
+            write(name + "/templates/all.yaml", (CrossingSite.WEB + claim).replace("web", name));
+            var file = write(name + "/Chart.yaml", "{apiVersion: v2, name: " + name + ", version: 1.0.0}");
+            return Chart.of(name, file.getParent()).namespace(name);
+        }
+
+        private static Path write(String name, String text) {
+            var file = CrossingSite.PROGRAMS.resolve(name);
+            try {
+                Files.createDirectories(file.getParent());
+                return Files.writeString(file, text);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

@@ -1,21 +1,16 @@
 package io.kha.k8s;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.Finding;
+import io.kha.Diagnostic;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.Rotation;
-import io.kha.fixtures.HistoryWrites;
-import io.kha.internal.remedy.Remedy;
-import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.util.Lists;
-import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Op;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,10 +19,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Gets out of an incident by doing what kha says. It knows neither the operation nor the event. */
 final class CrossingOperator {
@@ -48,6 +39,9 @@ final class CrossingOperator {
     private int commands;
     private int stages;
 
+    /** Whether the last command was an apply that reported success. */
+    private boolean applied;
+
     /** Advice to follow, and then a command. Without advice, it is the operator's own idea and may be refused. */
     private record Task(List<CrossingAdvice> advice, CrossingCommand command) {}
 
@@ -67,7 +61,7 @@ final class CrossingOperator {
                 if (isNeedless(last ? new Task(List.of(), CrossingCommand.APPLY) : tasks.pop(), kha)
                         && last
                         && isHealthy(kha)) {
-                    requireAsDefined();
+                    CrossingTruth.requireAsDefined(site);
                     return;
                 }
             }
@@ -79,42 +73,76 @@ final class CrossingOperator {
     private boolean isNeedless(Task task, Kha kha) {
         var command = task.command();
         log.append("\n$ %s %s\n".formatted(command, task.advice()));
+        var repeated = applied && task.equals(new Task(List.of(), CrossingCommand.APPLY));
+        applied = false;
+        site.destroying |= command.destroys();
+        task.advice().forEach(advice -> advice.follow(site, kha));
+        site.syncPdb();
         Plan plan;
         try {
-            task.advice().forEach(advice -> advice.follow(site, kha));
-            site.syncPdb();
             plan = command.plan().apply(kha, site);
         } catch (KhaException e) {
-            throw new AssertionError(command + " " + task.advice() + " throws: " + e.getMessage(), e);
+            log.append(e.getMessage()).append('\n');
+            assertTrue(e.code().retryable(), () -> task + " throws: " + e.getMessage());
+            refused(task, e.diagnostics());
+            return false;
         }
         log.append(plan.summary());
+        CrossingTruth.requireNoNeedlessLoss(site, plan.diagnostics());
         if (!plan.errors().isEmpty()) {
-            // To be sent to a plan is to be sent to its errors.
-            assertTrue(
-                    task.advice().stream().allMatch(it -> it.remedy() == Remedy.PLAN),
-                    () -> "the remedy " + task + " is refused: " + plan.errors());
-            follow(plan.errors(), command);
+            refused(task, diagnostics(plan, plan.errors()));
             return false;
         }
         if (plan.isUpToDate()) {
+            succeeded(command);
             return true;
         }
+        assertFalse(repeated, () -> "the apply reported success, but left " + plan.steps() + plan.postponed());
+        apply(plan, command, kha);
+        return false;
+    }
+
+    private static List<Diagnostic> diagnostics(Plan plan, List<Problem> problems) {
+        return problems.stream()
+                .map(it -> plan.diagnostics().get(plan.problems().indexOf(it)))
+                .toList();
+    }
+
+    private void refused(Task task, List<Diagnostic> errors) {
+        // To be sent to a plan is to be sent to its errors, and kha knows nothing of a host that it could not read.
+        assertTrue(
+                task.advice().stream().allMatch(it -> List.of("plan", "fix-login", "retry").contains(it.name()) && !it.leavesOut()),
+                () -> "the remedy " + task + " is refused: " + errors);
+        follow(errors, task.command());
+    }
+
+    private void apply(Plan plan, CrossingCommand command, Kha kha) {
         var done = new ArrayList<Op>();
+        var disturbed = site.failingOperation > 0;
         var outcome = CrossingWitness.apply(kha, plan, site, (host, op) -> done.add(op));
         log.append(outcome).append('\n');
-        if (done.stream().anyMatch(op -> op.changes() && !HistoryWrites.is(op))) {
+        if (disturbed && site.failingOperation == 0 && outcome instanceof Outcome.Failed) {
+            CrossingTruth.requireNoNeedlessLoss(site, outcome.diagnostics());
+            tasks.push(new Task(List.of(), command)); // the cause is gone
+            return;
+        }
+        if (done.stream().anyMatch(CrossingReceipts::isChange)) {
             count(command);
         }
-        if (outcome instanceof Outcome.Failed failed) {
-            var failure = failed.failure();
-            follow(
-                    List.of(Problem.error(failure.host(), failure.step() + ": " + failure.said(), failure.remedy())),
-                    command);
-        } else if (outcome instanceof Outcome.Cancelled
-                && tasks.stream().allMatch(it -> it.advice().isEmpty())) {
-            follow(plan.postponed(), command);
+        if (outcome instanceof Outcome.Failed) {
+            follow(outcome.diagnostics(), command);
+        } else if (outcome instanceof Outcome.Applied) {
+            succeeded(command);
+            applied = command.equals(CrossingCommand.APPLY);
+        } else if (tasks.stream().allMatch(it -> it.advice().isEmpty())) {
+            follow(diagnostics(plan, plan.postponed()), command);
         }
-        return false;
+    }
+
+    private void succeeded(CrossingCommand command) {
+        if (command.equals(CrossingCommand.APPLY) || command.equals(CrossingCommand.RENEW)) {
+            CrossingTruth.requireRenewed(site);
+        }
     }
 
     private void count(CrossingCommand command) {
@@ -128,13 +156,13 @@ final class CrossingOperator {
     private boolean isHealthy(Kha kha) {
         var report = kha.verify(site.definition);
         log.append("\n$ verify\n").append(report).append('\n');
-        var open = new ArrayList<Problem>();
-        for (var finding : report.findings()) {
-            var problem = Problem.error(finding.host(), finding.what(), finding.remedy());
-            var unfinished = CrossingAdvice.in(problem, site).stream()
+        var open = new ArrayList<Diagnostic>();
+        for (var problem : report.diagnostics()) {
+            var unfinished = CrossingAdvice.in(problem).stream()
+                    .filter(this::isPossible)
                     .flatMap(List::stream)
-                    .anyMatch(it -> it.command().isPresent() || it.remedy() == Remedy.END_REPAIR);
-            if (unfinished || finding.severity() == Finding.Severity.ERROR) {
+                    .anyMatch(it -> it.command().isPresent() || it.endsRepair());
+            if (unfinished || problem.severity() == Problem.Severity.ERROR) {
                 open.add(problem);
             }
         }
@@ -145,7 +173,9 @@ final class CrossingOperator {
     }
 
     /** Takes the first possible alternative of each problem: those that are only edits at once, then those with commands. */
-    private void follow(List<Problem> problems, CrossingCommand again) {
+    private void follow(List<Diagnostic> problems, CrossingCommand again) {
+        problems.forEach(it -> log.append("\n> %s: %s %s".formatted(it.where(), it.headline(), CrossingAdvice.in(it))));
+        CrossingTruth.requireNoNeedlessLoss(site, problems);
         var advice = problems.stream()
                 .flatMap(problem -> choose(problem).stream())
                 .sorted(Comparator.comparing(
@@ -158,6 +188,9 @@ final class CrossingOperator {
         var next = new ArrayList<Task>();
         var pending = new ArrayList<CrossingAdvice>();
         for (var each : advice) {
+            if (each.name().equals("retry") && !each.leavesOut() && advice.size() > 1) {
+                continue; // the command is repeated below, unless another takes its place
+            }
             pending.add(each);
             each.command().filter(command -> !has(next, command)).ifPresent(command -> {
                 next.add(new Task(List.copyOf(pending), command));
@@ -187,15 +220,21 @@ final class CrossingOperator {
         return tasks.stream().anyMatch(task -> task.command().toString().equals(command.toString()));
     }
 
-    private Optional<List<CrossingAdvice>> choose(Problem problem) {
-        var ways = CrossingAdvice.in(problem, site);
+    private Optional<List<CrossingAdvice>> choose(Diagnostic problem) {
+        var ways = CrossingAdvice.in(problem);
         ways.stream()
                 .flatMap(List::stream)
                 .forEach(it -> assertFalse(it.isFulfilled(site), () -> it + " is fulfilled already: " + problem));
         // A host takes a while to come back, so the first command goes without it if kha offers that.
         return ways.stream()
-                .filter(way -> harm(way) < tooHarmful && way.stream().allMatch(it -> it.isPossible(site)))
+                .filter(way -> harm(way) < tooHarmful && isPossible(way))
                 .min(Comparator.comparing(way -> !(commands == 0 && way.get(0).leavesOut())));
+    }
+
+    private boolean isPossible(List<CrossingAdvice> way) {
+        var names = way.stream().map(CrossingAdvice::name).toList();
+        return way.stream().allMatch(it -> it.isPossible(site))
+                && (site.backup.length > 0 || names.contains("backup-survivor") || !names.contains("restore"));
     }
 
     /** What the operator wanted to do anyway is no harm. */
@@ -215,6 +254,7 @@ final class CrossingOperator {
         }
         var copy = site.copy();
         copy.switchOn(CrossingSite.HOSTS);
+        CrossingSite.HOSTS.forEach(host -> CrossingDamage.repairDisk(copy, host));
         copy.leave(copy.definition.hosts().stream().filter(copy.lost::contains).toList());
         var milder = new StringBuilder();
         try {
@@ -225,35 +265,5 @@ final class CrossingOperator {
         }
         log.append("\nA milder way:\n").append(milder);
         throw new AssertionError("the remedy " + advice + " is more destructive than one that works");
-    }
-
-    /** Asks the simulated cluster itself, in case plan and verify overlook the same thing. */
-    private void requireAsDefined() {
-        var definition = site.definition;
-        var version = " v" + definition.kubernetes();
-        var nodes = new TreeSet<String>();
-        YamlTrees.ifReadable(site.fleet.ask("GET", "/api/v1/nodes", "", "").body())
-                .get(0)
-                .path("items")
-                .forEach(node -> nodes.add(node.at("/metadata/name").asText() + " "
-                        + node.at("/status/nodeInfo/kubeletVersion").asText()
-                        + (node.at("/spec/unschedulable").asBoolean() ? " cordoned" : "")));
-        assertEquals(each(definition.hosts(), host -> host + version), nodes, "the nodes");
-        var servers = ApiServers.in(site.fleet).all();
-        assertEquals(
-                each(definition.masters(), host -> host + version),
-                each(servers, server -> server.host() + " " + server.version()),
-                "the apiservers");
-        assertEquals(
-                definition.etcdMembers().size(), servers.get(0).etcd().members.size(), "etcd's members");
-        assertTrue(
-                definition.kubeadm().encryptionKeys().isEmpty()
-                        || site.fleet.log().stream()
-                                .anyMatch(it -> it.exit() == 0 && it.what().contains("rewrite-secrets")),
-                "the Secrets were never encrypted");
-    }
-
-    private static <T> Set<String> each(List<T> all, Function<T, String> text) {
-        return all.stream().map(text).collect(Collectors.toCollection(TreeSet::new));
     }
 }

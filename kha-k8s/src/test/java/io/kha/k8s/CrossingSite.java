@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Wording;
 import io.kha.fixtures.Fleets;
 import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
@@ -26,8 +27,9 @@ import java.util.stream.Stream;
 /** A simulated cluster in an incident: its hosts, its definition, and what its operator can and cannot change. */
 final class CrossingSite {
 
+    /** A master and a worker go by DNS names, so that they can lose their records. */
     static final List<Host> HOSTS = Stream.of("m1 m2 m3 m4 m5 m6 w1 w2 w3 w4".split(" "))
-            .map(name -> Host.of(name, name.replace("m", "10.0.0.1").replace("w", "10.0.0.2")))
+            .map(name -> Host.of(name, name.matches("m3|w2") ? name + ".example.org" : address(name)))
             .toList();
     static final Path PROGRAMS = Path.of("target", "crossing-programs").toAbsolutePath();
 
@@ -68,6 +70,14 @@ final class CrossingSite {
     private final Set<Host> used = new HashSet<>();
     boolean blocksDrains;
 
+    /** Whether the operator has begun a restore or a reset, which kha may advise to finish. */
+    boolean destroying;
+
+    final List<HandEdit> edits = new ArrayList<>();
+
+    /** The number of the change that fails in the next apply; 0 for none. */
+    int failingOperation;
+
     private CrossingSite(Layout layout, SimulatedFleet fleet, Cluster definition) {
         this.layout = layout;
         this.fleet = fleet;
@@ -82,21 +92,32 @@ final class CrossingSite {
         return BUILT.computeIfAbsent(layout, CrossingSite::build).copy();
     }
 
-    private static CrossingSite build(Layout layout) {
+    private static String address(String name) {
+        return name.replace("m", "10.0.0.1").replace("w", "10.0.0.2");
+    }
+
+    /** Hosts without a cluster. */
+    static CrossingSite bare(Layout layout) {
         var builders = new ArrayList<Cluster.Builder>();
         var unused = layout.cluster(PROGRAMS)
                 .with(c -> builders.add(c.masters(named("m1 m2 m3")).workers(named("w1 w2"))));
         var cluster = builders.get(0).build(Wording.COMMAND);
         var site = new CrossingSite(layout, SimulatedFleet.of(HOSTS), cluster);
+        site.fleet.hosts().forEach(host -> host.moveTo(address(host.name())));
+        FleetParts.of(site.fleet).restarts.time = Duration.ofSeconds(20);
+        return site;
+    }
+
+    private static CrossingSite build(Layout layout) {
+        var site = bare(layout);
         site.run(CrossingCommand.APPLY);
         site.create("/apis/apps/v1/namespaces/default/deployments", WEB);
         try (var kha = Built.kha(site.fleet)) {
-            site.backUp(to -> kha.backup(cluster, to));
+            site.backUp(to -> kha.backup(site.definition, to));
         }
         site.fleet.advance(Duration.ofDays(1));
         site.create(ORDERS, "metadata: {name: orders}");
         site.fleet.forget();
-        FleetParts.of(site.fleet).restarts.time = Duration.ofSeconds(20);
         return site;
     }
 
@@ -109,6 +130,8 @@ final class CrossingSite {
         copy.absent.addAll(absent);
         copy.used.addAll(used);
         copy.blocksDrains = blocksDrains;
+        copy.edits.addAll(edits);
+        copy.destroying = destroying;
         return copy;
     }
 
@@ -138,7 +161,7 @@ final class CrossingSite {
     static List<Host> named(String text) {
         var words = List.of(text.split("[^\\w.]+|\\.(?!\\d)"));
         return HOSTS.stream()
-                .filter(host -> words.contains(host.name()) || words.contains(host.address()))
+                .filter(host -> words.contains(host.name()) || words.contains(address(host.name())))
                 .toList();
     }
 
@@ -181,6 +204,11 @@ final class CrossingSite {
         edit(c -> c.leaving(Lists.concat(definition.leaving(), List.copyOf(hosts))));
     }
 
+    void keepMasters(List<Host> hosts) {
+        forget(hosts);
+        edit(c -> c.masters(Lists.concat(definition.masters(), hosts)));
+    }
+
     void repair(List<Host> hosts) {
         edit(c -> c.outForRepair(names(Lists.concat(without(definition.outForRepair(), hosts), hosts))));
     }
@@ -196,7 +224,11 @@ final class CrossingSite {
     }
 
     void switchOn(List<Host> hosts) {
-        without(hosts, lost).forEach(host -> fleet.boot(fleet.host(host.name())));
+        for (var host : without(hosts, lost)) {
+            fleet.boot(fleet.host(host.name()));
+            parts(host).refusesLogin = false;
+            parts(host).hasDnsRecord = true;
+        }
         absent.removeAll(hosts);
     }
 
@@ -207,6 +239,15 @@ final class CrossingSite {
 
     boolean isOn(Host host) {
         return fleet.host(host.name()).reachable();
+    }
+
+    /** Whether kha can log in. */
+    boolean answers(Host host) {
+        return isOn(host) && parts(host).hasDnsRecord && !parts(host).refusesLogin;
+    }
+
+    HostParts parts(Host host) {
+        return HostParts.of(fleet.host(host.name()));
     }
 
     boolean serves() {

@@ -11,6 +11,9 @@ import io.kha.internal.simulation.faults.Observer;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Restarts;
+import io.kha.step.Fleet;
+import io.kha.testing.Fault;
+import io.kha.testing.Point;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -35,6 +38,7 @@ final class CrossingWitness implements Observer {
     /** The restarts of steps whose end the engine has not seen yet. On real hosts these overlap. */
     private final Map<String, List<String>> restarting = new HashMap<>();
 
+    private final CrossingReceipts receipts = new CrossingReceipts();
     private boolean served;
     private String operation = "";
 
@@ -54,11 +58,17 @@ final class CrossingWitness implements Observer {
         var boots = boots(site);
         var hadData = site.serves() && site.hasNewestData();
         FleetParts.of(site.fleet).observe(witness);
+        if (site.failingOperation > 0) {
+            site.fleet.failAt(witness::fails, Fault.exit(1, "Cannot allocate memory"));
+        }
         var outcome = kha.apply(plan, event -> {
             if (event instanceof Event.Proven || event instanceof Event.Failed) {
                 witness.restarting.remove(event.host());
+            } else if (event instanceof Event.Began began) {
+                witness.receipts.began(began);
             }
         });
+        site.fleet.clearFailures();
         FleetParts.of(site.fleet).observe(Observer.NONE);
         boots(site)
                 .forEach((host, count) -> witness.require(
@@ -69,7 +79,17 @@ final class CrossingWitness implements Observer {
         if (!witness.unannounced.isEmpty()) {
             throw new AssertionError("the plan did not say that " + String.join(", and ", witness.unannounced));
         }
+        witness.receipts.check(plan, outcome);
         return outcome;
+    }
+
+    private boolean fails(Point point) {
+        var op = point.op();
+        if (op == null || !CrossingReceipts.isChange(op)) {
+            return false;
+        }
+        receipts.sent(point.host());
+        return --site.failingOperation == 0;
     }
 
     private static Map<String, Integer> boots(CrossingSite site) {
@@ -91,6 +111,9 @@ final class CrossingWitness implements Observer {
     @Override
     public void before(SimulatedHost host, Op op, long epoch) {
         var words = words(op);
+        if (CrossingReceipts.isChange(op)) {
+            receipts.sent(host.name());
+        }
         served = site.serves();
         operation = words.get(0) + " on " + host;
         switch (words.get(0)) {
@@ -110,11 +133,19 @@ final class CrossingWitness implements Observer {
     @Override
     public void after(SimulatedHost host, Op op, OpResult result) {
         requireApi();
+        receipts.ended(host.name(), op, result);
+        for (var edit : site.edits) {
+            require(
+                    edit.host().equals(host.name()) || !host.text(edit.path()).contains(edit.mark()),
+                    host + " gets the manual edit " + edit.mark() + " of " + edit.host());
+        }
         done.accept(host.name(), op);
     }
 
     @Override
     public void acted(Op op, OpResult result) {
+        receipts.sent(Fleet.API.name());
+        receipts.ended(Fleet.API.name(), op, result);
         done.accept("api", op);
     }
 
@@ -131,7 +162,8 @@ final class CrossingWitness implements Observer {
                     .map(outage -> outage.warning(plan.cluster()).what())
                     .anyMatch(what ->
                             effects("outage").anyMatch(it -> it.toString().equals(what)));
-            require(announced, "the API was down during " + operation);
+            var promised = plan.highlights().stream().anyMatch(it -> it.toString().contains("the API stays available"));
+            require(announced && !promised, "the API was down during " + operation);
         }
     }
 
