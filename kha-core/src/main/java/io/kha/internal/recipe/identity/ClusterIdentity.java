@@ -2,6 +2,7 @@ package io.kha.internal.recipe.identity;
 
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.step.ParseCache;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.step.Source;
@@ -40,7 +41,14 @@ public record ClusterIdentity(List<String> lineage, Set<String> authorities) {
 
     /** What a host's files say. */
     public static ClusterIdentity of(Seen seen) {
-        return of(seen.text(FILE.path()), AUTHORITIES.stream().map(file -> seen.text(file.path())));
+        var texts = Stream.concat(Stream.of(FILE), AUTHORITIES.stream())
+                .map(file -> seen.text(file.path()))
+                .toList();
+        return ParseCache.get(
+                seen,
+                List.of(ClusterIdentity.class, seen.host()),
+                texts,
+                all -> of(all.get(0), all.stream().skip(1)));
     }
 
     public static ClusterIdentity of(String lineage, Stream<String> authorities) {

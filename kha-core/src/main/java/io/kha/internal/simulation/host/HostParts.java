@@ -1,15 +1,18 @@
 package io.kha.internal.simulation.host;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.inventory.Elf;
 import io.kha.internal.simulation.base.Changes;
 import io.kha.internal.simulation.base.Late;
 import io.kha.internal.util.TextDigest;
+import io.kha.internal.util.YamlTrees;
 import io.kha.testing.Daemon;
 import io.kha.testing.SimulatedHost;
 import java.lang.invoke.VarHandle;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,6 +49,7 @@ public final class HostParts {
     final transient Changes.Memo<Set<String>> programs;
 
     public final transient Validity validity;
+    private final transient Map<String, List<JsonNode>> parsed = new HashMap<>();
     public final Units units;
     public final Packages packages;
     public final Containers containers;
@@ -104,6 +108,11 @@ public final class HostParts {
 
     public static HostParts of(SimulatedHost host) {
         return (HostParts) PARTS.get(host);
+    }
+
+    /** The YAML documents of a file's text, which is parsed once. Do not change them. */
+    public List<JsonNode> documents(String text) {
+        return parsed.computeIfAbsent(text, YamlTrees::ifReadable);
     }
 
     public boolean hasProgram(String program) {

@@ -26,7 +26,6 @@ public final class StaticPods {
             List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
     private final Map<String, List<Launch>> read = new HashMap<>();
-    private final Map<String, List<JsonNode>> trees = new HashMap<>();
 
     /** The containers of all manifests; none unless the kubelet runs. */
     public List<Launch> launches(SimulatedHost host) {
@@ -69,7 +68,7 @@ public final class StaticPods {
     /** The manifest of the pod with this name. Do not change it. */
     public @Nullable JsonNode manifest(SimulatedHost host, String name) {
         return texts(host)
-                .flatMap(text -> trees.computeIfAbsent(text, YamlTrees::ifReadable).stream())
+                .flatMap(text -> HostParts.of(host).documents(text).stream())
                 .filter(pod -> pod.path("metadata").path("name").asText().equals(name)
                         && pod.path("spec").isObject())
                 .findFirst()

@@ -16,7 +16,6 @@ import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.internal.simulation.objects.Merges;
 import io.kha.internal.util.Lists;
-import io.kha.internal.util.YamlTrees;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
@@ -87,13 +86,14 @@ public final class Kubelet implements Daemon {
     private static ObjectNode fields(SimulatedHost host) {
         var fields = Json.object();
         HostParts.of(host).kubeletFiles.stream()
-                .filter(Kubelet::isReadable)
-                .forEach(text -> Merges.merge(fields, Json.read(text)));
+                .filter(text -> isReadable(host, text))
+                .forEach(text -> Merges.merge(
+                        fields, HostParts.of(host).documents(text).get(0).deepCopy()));
         return fields;
     }
 
-    private static boolean isReadable(String text) {
-        var documents = YamlTrees.ifReadable(text);
+    private static boolean isReadable(SimulatedHost host, String text) {
+        var documents = HostParts.of(host).documents(text);
         return documents.size() == 1 && documents.get(0).isObject();
     }
 
@@ -131,8 +131,8 @@ public final class Kubelet implements Daemon {
         return !config.isEmpty()
                         && whole
                         // It reads the file only at a start, which systemd tries again and again.
-                        && (HostParts.of(host).kubeletFiles.stream().limit(1).allMatch(Kubelet::isReadable)
-                                || isReadable(config))
+                        && (HostParts.of(host).kubeletFiles.stream().limit(1).allMatch(text -> isReadable(host, text))
+                                || isReadable(host, config))
                         && (folder.isEmpty() || host.file(folder).exists())
                         && serves
                         && way
