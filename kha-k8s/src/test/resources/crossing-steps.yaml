@@ -21,7 +21,7 @@ dead-master: [stacked/dead-members]
 full-etcd: [etcd/defragmented, etcd/writable]
 expired: [kubeadm/expired, kubelet/expired]
 charts: [addons/pod-security, charts/objects-moved, charts/removed, charts/rendered, charts/spared, dns/settings]
-runtime-settings: [host/proxy, nodes/marks, runtime/access-changed, runtime/settings, runtime/settings-used]
+runtime-settings: [host/proxy, nodes/marks, runtime/access-changed, runtime/settings-used]
 
 not stopped, as they only check or wait:
   [addons/before-nodes, addons/installed, etcd/data, etcd/quorum, etcd/whole, kubelet/reports, leaving/checked, maintenance/allowed,
@@ -35,4 +35,5 @@ not stopped on the layout of init, which lacks them:
    etcd/identity, etcd/joined, etcd/unit, existing-etcd/files, hardening/modes-released, kubeadm/etcd-servers,
    kubeadm/etcd-servers-stored, leaving/routes, leaving/vip, runtime/docker-proxy, upgrade/runtime]
 not stopped, as no operation has their settings:
-  [charts/helm, charts/helm-removed, encryption/keys, host/originals, leaving/firewall, pki/linked, runtime/access]
+  [charts/helm, charts/helm-removed, encryption/keys, host/originals, leaving/firewall, pki/linked, runtime/access,
+   runtime/settings]

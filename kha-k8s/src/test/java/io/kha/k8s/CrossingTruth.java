@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Diagnostic;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.kubernetes.ApiServers;
+import io.kha.internal.simulation.kubernetes.LoadedCertificates;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import java.time.Duration;
@@ -94,6 +95,7 @@ final class CrossingTruth {
                 "the Secrets were never encrypted");
         for (var host : definition.hosts()) {
             assertTrue(CrossingDamage.canWrite(site.fleet.host(host.name())), host + " still cannot write");
+            assertEquals("", LoadedCertificates.stale(site.fleet.host(host.name())), "stale processes on " + host);
         }
         requireRenewed(site);
     }

@@ -48,13 +48,14 @@ public record TomlText(String text) {
         var all = new ArrayList<Line>();
         var table = List.<String>of();
         var lines = text.lines().toList();
+        var header = TABLE.matcher("");
+        var key = KEY.matcher("");
         for (int i = 0; i < lines.size(); i++) {
-            var header = TABLE.matcher(lines.get(i));
-            var key = KEY.matcher(lines.get(i));
-            if (header.matches()) {
+            var line = lines.get(i);
+            if (line.contains("[") && header.reset(line).matches()) {
                 table = path(header.group(1));
                 all.add(new Line(i, table, List.of(), "", ""));
-            } else if (lines.get(i).contains(word) && key.matches()) {
+            } else if (line.contains(word) && key.reset(line).matches()) {
                 all.add(new Line(
                         i, table, path(key.group(2)), key.group(1), key.group(3).strip()));
             }
