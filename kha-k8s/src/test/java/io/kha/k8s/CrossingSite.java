@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Wording;
 import io.kha.fixtures.Fleets;
+import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.ApiServers;
@@ -226,6 +227,7 @@ final class CrossingSite {
     void switchOn(List<Host> hosts) {
         for (var host : without(hosts, lost)) {
             fleet.boot(fleet.host(host.name()));
+            Disks.resume(fleet.host(host.name()));
             parts(host).refusesLogin = false;
             parts(host).hasDnsRecord = true;
         }
@@ -241,9 +243,12 @@ final class CrossingSite {
         return fleet.host(host.name()).reachable();
     }
 
-    /** Whether kha can log in. */
+    /** Whether kha can log in and take its lock. */
     boolean answers(Host host) {
-        return isOn(host) && parts(host).hasDnsRecord && !parts(host).refusesLogin;
+        return isOn(host)
+                && parts(host).hasDnsRecord
+                && !parts(host).refusesLogin
+                && !Disks.isStalled(fleet.host(host.name()));
     }
 
     HostParts parts(Host host) {
